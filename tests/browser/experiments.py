@@ -27,6 +27,9 @@ def solve_and_break(learner):
     page.keyboard.type("printf '%080d\\n' 1\n")
     expect(screen.locator("> div", has_text=f"{1:080}")).to_be_in_viewport(ratio=1)
     learner.press("Continue")
+    learner.read()
+    learner.cell("predict-dead-node").get_by_role("radio").first.click()
+    learner.press("Continue")
 
     type_command(page, "kubectl delete deployment hello")
     expect(bar).to_contain_text("delete deployments/hello")
@@ -38,11 +41,13 @@ def solve_and_break(learner):
     confirm(page, "Close")
     learner.read()
     learner.press("Run")
-    expect(learner.cell("delete")).to_contain_text("Your experiment (delete deployments/hello) was set aside.")
-    assert learner.cell("delete").inner_text().count("Running") == 3
+    expect(learner.cell("fail")).to_contain_text("Your experiment (delete deployments/hello) was set aside.")
+    assert learner.cell("fail").inner_text().count("Running") == 3
     expect(screen).to_contain_text('"hello" deleted')
-    learner.press("Continue")
+    # With the open terminal, these steps are taller than the screen.
+    page.locator(".k8slab-dock-toggle").click()
     learner.play(until="task-nodes")
+    page.locator(".k8slab-dock-toggle").click()
     type_command(page, "k get no")
     expect(learner.cell("task-nodes")).to_contain_text("✓ Correct")
 

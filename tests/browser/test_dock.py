@@ -200,8 +200,10 @@ def test_the_first_lesson_shows_the_deleted_pod_and_its_replacement(chromium, se
     path = folder / "first/lessons/01-first-cluster.ipynb"
     lesson = json.loads(path.read_text(encoding="utf-8"))
     lesson["metadata"]["kernelspec"]["name"] = "python3"  # only `k8slab lab` installs the K8s Lab kernel
+    deleting = next(n for n, cell in enumerate(lesson["cells"]) if cell["id"] == "task-delete")
+    answer = "kubectl delete pods --field-selector spec.nodeName=worker-3"
+    lesson["cells"][deleting]["source"] = "".join(lesson["cells"][deleting]["source"]).replace("___", answer)
     path.write_text(json.dumps(lesson), encoding="utf-8")
-    deleting = next(n for n, cell in enumerate(lesson["cells"]) if "kubectl delete pod" in "".join(cell["source"]))
     server.dress("Light")
     made = Notebook(chromium, server, path.relative_to(folder).as_posix(), viewport=LAPTOP)
     made.page.evaluate(RECORDER)

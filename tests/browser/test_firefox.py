@@ -48,7 +48,7 @@ def test_the_first_lesson_runs_with_its_title_and_its_board(open_notebook):
     firefox.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
     firefox.wait_for(f"""{NOTEBOOK}.content.widgets.filter(cell => cell.model.type === 'code')
         .every(({{model}}) => !model.sharedModel.source.trim() || model.executionCount)""")
-    firefox.wait_for_text("#k8slab-dock .k8slab-view", "5 Running")  # three of hello, and two of cache
+    firefox.wait_for_text("#k8slab-dock .k8slab-view", "3 desired")
     assert firefox.evaluate(TAB_TITLE) == '"1. Your first cluster"'
     assert not firefox.evaluate("!!document.querySelector('[data-mime-type=\"application/vnd.jupyter.error\"]')")
     assert firefox.errors == []

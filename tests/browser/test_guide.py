@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from k8slab.course.publishing.folder import notebook_bytes, prepare
+from k8slab.course.structure.release import release_notebook
 from tests.browser import geometry
 from tests.browser.experiments import confirm, solve_and_break, type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
@@ -58,7 +59,7 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     assert "Run an application" not in text_on_page(page) and "load_ext" not in text_on_page(page)
     learner.press("Start")
     page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
-    assert (learner.count, learner.buttons()) == ("1 of 16", ["Run", "Hint", "Skip"])
+    assert (learner.count, learner.buttons()) == ("1 of 11", ["Run", "Hint", "Skip"])
     assert geometry.accessibility(learner.bar) == []
 
     # The blank is selected, so typing replaces it. A wrong answer keeps the explanation hidden.
@@ -75,17 +76,11 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
         learner.buttons()
         keyboard.press("Shift+Enter")
         page.locator(".jp-Notebook").get_by_text(shown).filter(visible=True).first.wait_for()
-    learner.play(until="task-nodes")
-
-    learner.press("Hint")
-    assert "Hint." in learner.cell("task-nodes").inner_text()
-    learner.press("Skip")
-    assert re.search("(?s)worker-3 +Ready.*Task skipped", learner.cell("task-nodes").inner_text())
     learner.cell("predict-dead-node").locator(".k8slab-question").wait_for()
     assert learner.read() == ["Skip"] and "lesson.predict" not in text_on_page(page)
     keyboard.press("Shift+Enter")
     assert (learner.buttons(), learner.active) == (["Skip"], "predict-dead-node")
-    learner.play(until="wait")
+    learner.play(until="task-nodes")
 
     # The step has been reached, but its cell has not run.
     count = learner.count
@@ -94,25 +89,28 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     notebook.open(f"guided/{COURSE.entry(FIRST).place}")
     page.get_by_role("button", name="Restore my place").click()
     page.locator(".k8slab-restore").wait_for(state="hidden")
-    assert (learner.count, learner.active, learner.read()) == (count, "wait", ["Run"])
-    learner.play(until="task-fork")
+    assert (learner.count, learner.active, learner.read()) == (count, "task-nodes", ["Run", "Hint", "Skip"])
     assert "Your prediction: Within seconds" in learner.cell("reveal-dead-node").inner_text()
+    expect(learner.cell("apply")).to_contain_text(re.compile("Replaced after 6 minutes.*Replaced after 8. seconds"))
+    learner.press("Hint")
+    assert "Hint." in learner.cell("task-nodes").inner_text()
+    learner.press("Skip")
+    assert re.search("(?s)worker-3 +Ready.*Task skipped", learner.cell("task-nodes").inner_text())
 
     page.set_viewport_size(PHONE)
     board = page.locator(".k8slab-pinned .k8slab-view canvas")
     board.wait_for()
     assert learner.read() == ["Run", "Hint", "Skip"]
     learner.look("phone")
-    for part in (board, learner.button("Run"), learner.cell("task-fork").get_by_text("___")):
+    for part in (board, learner.button("Run"), learner.cell("task-delete").get_by_text("___")):
         box = part.bounding_box()
         assert 0 <= box["x"] <= PHONE["width"] - box["width"] and 0 <= box["y"] <= PHONE["height"] - box["height"]
     assert board.bounding_box()["y"] + board.bounding_box()["height"] <= PHONE["height"] / 3
-    column = learner.cell("wait").locator("td", has_text="worker-3").bounding_box()
+    column = learner.cell("recover").locator("td", has_text="worker-3").bounding_box()
     assert column["x"] + column["width"] <= PHONE["width"]
-    learner.write(learner.answers["task-fork"].replace("120", "2m"))
+    learner.write(learner.answers["task-delete"].replace("--all", "hello"))
     learner.button("Run").click()
-    expect(learner.cell("task-fork")).to_contain_text("without a unit")
-    assert "SyntaxError" not in learner.cell("task-fork").inner_text()
+    expect(learner.cell("task-delete")).to_contain_text("did not delete a Pod")
     page.locator(".k8slab-pinned").get_by_role("button", name="Terminal").click()
     page.locator(".k8slab-pinned .xterm-rows", has_text="root@").wait_for()
     learner.look("phone-terminal")
@@ -140,47 +138,41 @@ def test_a_beginner_takes_the_first_lesson(open_lesson, course):
     learner.play(until="challenge")
     expect(page.locator("#k8slab-dock .k8slab-view.is-past")).to_have_count(0)
 
-    # Lines that the learner adds stay above the buttons, and Shift+Enter runs them.
-    learner.cell("challenge").locator(".cm-content").click()
-    keyboard.type("k get ns\n\n\n\n\n\nkubectl get nodes")
-    assert "Write your answer" not in learner.cell("challenge").inner_text()
-    line = learner.cell("challenge").locator(".cm-line").last.bounding_box()
-    assert line["y"] + line["height"] <= learner.bar.bounding_box()["y"]
-    keyboard.press("Shift+Enter")
-    page.locator(".k8slab-feedback[data-passed=false]").wait_for()
+    # The challenge's manifest has the default value.
+    learner.button("Run").click()
+    expect(page.locator(".k8slab-feedback[data-passed=false]")).to_contain_text("but the limit is 180")
     learner.buttons()
     learner.press("Skip")
     expect(learner.bar).to_contain_text("To finish this lesson")
-    first, second = re.findall("kubectl .*", learner.answers["challenge"])
-    learner.cell("challenge").locator(".cm-content").fill(first)
+    learner.cell("challenge").locator(".cm-content").fill(learner.answers["challenge"].replace(": 90", ": 30"))
     keyboard.press("Shift+Enter")
     check = page.get_by_role("button", name="Check my solution")
     check.wait_for()
     learner.buttons()
     # The button also runs an answer that the learner has only written.
-    learner.cell("challenge").locator(".cm-content").fill(second)
+    learner.cell("challenge").locator(".cm-content").fill(learner.answers["challenge"])
     check.click()
     expect(learner.bar).not_to_contain_text("To finish this lesson")
     expect(check).to_be_hidden()
     expect(page.get_by_role("button", name="Reset the cluster")).to_be_visible()
     expect(page.locator("#k8slab-dock label", has_text="kube-system")).not_to_have_css("display", "none")
-    assert learner.count == "16 of 16" and "Pods never move" in text_on_page(page)
+    assert learner.count == "11 of 11" and "Pods never move" in text_on_page(page)
 
     # In the whole notebook too, Shift+Enter leaves a result in view.
     learner.button("Show all").click()
     assert page.evaluate("localStorage.getItem('k8slab:show-all')") == "true"
-    learner.cell("wait").locator(".cm-content").fill("kubectl get pods -o yaml")
+    learner.cell("fail").locator(".cm-content").fill("kubectl get pods -o yaml")
     learner.forget_results()
     keyboard.press("Shift+Enter")
-    expand = learner.cell("wait").get_by_role("button", name="Show the whole result")
+    expand = learner.cell("fail").get_by_role("button", name="Show the whole result")
     expand.wait_for()
     learner.expect_in_view()
     learner.look("all")
     expand.click()
-    assert learner.cell("wait").locator(".jp-OutputArea").bounding_box()["height"] > 1000
+    assert learner.cell("fail").locator(".jp-OutputArea").bounding_box()["height"] > 1000
 
     page.evaluate(EXECUTE, ["docmanager:save", {}])
-    saved, released = load(course / COURSE.entry(FIRST).place), load(COURSE.entry(FIRST).path)
+    saved, released = load(course / COURSE.entry(FIRST).place), release_notebook(load(COURSE.entry(FIRST).path))
     assert "k8slab-" not in json.dumps([cell["metadata"] for cell in saved["cells"]])
     assert [cell["metadata"] for cell in saved["cells"][:-1]] == [cell["metadata"] for cell in released["cells"]]
     # JupyterLab logs the widgets that the first kernel took with it.
@@ -276,8 +268,8 @@ def test_a_lesson_keeps_its_work_and_its_place_when_it_reconnects(open_lesson):
     learner.button("Show all").click()
     page.evaluate(EXECUTE, ["docmanager:save", {}])
     notebook.open(f"guided/{COURSE.entry(FIRST).place}")
-    expect(learner.cell("delete")).to_be_in_viewport()
-    assert (learner.count, learner.active) == ("2 of 16", "delete")
+    expect(learner.cell("predict-dead-node")).to_be_in_viewport()
+    assert (learner.count, learner.active) == ("2 of 11", "predict-dead-node")
 
 
 @pytest.mark.thorough
@@ -319,6 +311,15 @@ def test_a_corrected_challenge_runs_on_a_reset_cluster(open_lesson):
     learner.cell("challenge").locator(".cm-content").click()
     notebook.page.keyboard.press("Control+Enter")
     notebook.page.get_by_role("button", name="Step by step").click()
+    learner.read()
+    # Lines that the learner adds stay above the buttons, and Shift+Enter runs them.
+    learner.cell("challenge").locator(".cm-content").click()
+    notebook.page.keyboard.type("k get ns\n\n\n\n\n\nkubectl get nodes")
+    assert "Write your answer" not in learner.cell("challenge").inner_text()
+    line = learner.cell("challenge").locator(".cm-line").last.bounding_box()
+    assert line["y"] + line["height"] <= learner.bar.bounding_box()["y"]
+    notebook.page.keyboard.press("Shift+Enter")
+    notebook.page.locator(".k8slab-feedback[data-passed=false]").wait_for()
     for answer in (learner.answers["challenge"].replace("=80", "=8080"), learner.answers["challenge"]):
         learner.buttons()
         learner.write(answer)

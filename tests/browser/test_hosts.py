@@ -72,7 +72,7 @@ def test_the_first_lesson_runs_in_notebook_7_with_its_board_and_terminal(chromiu
         notebook = SingleNotebook(chromium, server, read_course().entry("first-cluster").place, viewport=WINDOW)
         page, dock = notebook.page, notebook.page.locator("#k8slab-dock")
         notebook.run_all()
-        expect(dock.locator(".k8slab-view")).to_contain_text("5 Running")  # three of hello, and two of cache
+        expect(dock.locator(".k8slab-view")).to_contain_text("3 desired")
         page.locator(".k8slab-dock-toggle").click()
         expect(page.locator(".xterm-rows")).to_contain_text("#")
         page.locator(".xterm-screen").click()
@@ -117,7 +117,7 @@ def test_the_first_lesson_runs_in_webkit_with_its_board_and_terminal(tmp_path_fa
         webkit.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
         webkit.wait_for(f"""{NOTEBOOK}.content.widgets.filter(cell => cell.model.type === 'code')
             .every(({{model}}) => !model.sharedModel.source.trim() || model.executionCount)""")
-        webkit.wait_for_text("#k8slab-dock .k8slab-view", "5 Running")
+        webkit.wait_for_text("#k8slab-dock .k8slab-view", "3 desired")
         webkit.click(".k8slab-dock-toggle")
         webkit.wait_for_text(".xterm-rows", r"#\s*$")
         webkit.click(".xterm-screen")

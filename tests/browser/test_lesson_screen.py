@@ -18,6 +18,8 @@ FIRST_TRACKS = [name for name in NAMES if any(name in track.steps for track in C
 SOURCE = (
     "id => jupyterapp.shell.currentWidget.content.widgets.find(one => one.model.id === id).model.sharedModel.source"
 )
+COUNT_PRESSES = """() => { window.presses = 0;
+  for (const type of ["pointerdown", "keydown"]) window.addEventListener(type, () => presses++, true); }"""
 EXECUTE = (
     "code => jupyterapp.shell.currentWidget.sessionContext.session.kernel.requestExecute({code}).done.then(() => {})"
 )
@@ -51,7 +53,7 @@ def shown_parts(page):
     return [part for part in JUPYTER if page.locator(part).first.is_visible()]
 
 
-def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
+def test_from_the_home_page_to_the_explanation_of_a_failed_node(visit, shot):
     page = visit("start.ipynb")
     home, replay = page.locator(".k8slab-home"), page.frame_locator(".k8slab-home iframe")
     replay.get_by_text("6 desired, 4 ready").wait_for()
@@ -61,34 +63,41 @@ def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
     assert home.locator(".is-goals button:visible").count() == 3
     shot(page, "quiet-home")
 
-    page.evaluate("window.clicks = 0; document.addEventListener('click', () => clicks++, true)")
     home.get_by_role("link", name="Start the course").click()
     learner = GuidedLearner(page, "first-cluster")
     learner.button("Start").wait_for()
+    page.evaluate(COUNT_PRESSES)
     learner.press("Start")
-    # Selecting all and typing replaces only what is shown.
-    page.keyboard.press("Control+a")
-    page.keyboard.type("k create deploy hello --image=nginx:1.29 --replicas=3")
-    assert page.evaluate(SOURCE, "task-create").startswith("# task: create\nk create")
+    page.keyboard.type("3")
     for action in ("Run", "Continue"):
         learner.press(action)
-    learner.read()
-    learner.press("Run")
-    assert learner.cell("delete").inner_text().count("Running") == 3
-    assert page.evaluate("clicks") <= 6
+    learner.cell("predict-dead-node").get_by_role("radio").first.click()
+    for action in ("Continue", "Run", "Continue"):
+        learner.press(action)
+    question, steps = learner.cell("why-wait"), page.locator("#k8slab-dock .k8slab-walkthrough")
+    for part in (learner.cell("text-11").locator("p", has_text="cannot tell a dead node"), steps):
+        expect(part).to_be_in_viewport(ratio=0.99)
+    assert page.evaluate("presses") <= 8
     text = page.locator(".jp-Notebook:visible").inner_text()
-    assert "Wait 30 seconds" in text and not re.search(r"lab\.|# task", text)
+    assert "Wait 7 minutes" in text and not re.search(r"lab\.\w|# task", text)
+
+    expect(steps).to_contain_text("6 of 6")
+    expect(question.get_by_text("The ReplicaSet controller creates")).to_be_hidden()
+    expect(page.locator("#k8slab-dock .k8slab-legend")).to_be_hidden()
+    question.get_by_role("radio", name="restartPolicy").click()
+    expect(question.get_by_text("The ReplicaSet controller creates")).to_be_visible()
+    expect(steps).to_contain_text("7 of 14")
 
     learner.press("Continue")
-    question, steps = learner.cell("why"), page.locator("#k8slab-dock .k8slab-walkthrough")
-    expect(steps).to_contain_text("2 of 2")
-    expect(question.get_by_text("The ReplicaSet controller creates")).to_be_hidden()
-    expect(steps.locator("svg")).to_have_text(re.compile("^(?!.*Pending).*Terminating"))
-    expect(page.locator("#k8slab-dock .k8slab-legend")).to_be_hidden()
-    question.get_by_role("radio", name="The scheduler").click()
-    expect(question.get_by_text("The ReplicaSet controller creates")).to_be_visible()
-    expect(steps).to_contain_text("3 of 7")
+    what_if = learner.cell("apply")
+    expect(steps).to_contain_text("1 of 14")
+    what_if.get_by_role("radio").last.click()
+    expect(steps).to_contain_text("7 of 14")
+    assert learner.buttons() == ["Skip"] and "correct answer" not in what_if.inner_text()
     assert geometry.accessibility(page.locator("#jp-main-dock-panel")) == []
+    steps.get_by_role("button", name="Try 30").click()
+    expect(what_if.get_by_text("Replaced after 6 minutes")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".k8slab-experiment")).to_be_hidden()
 
     learner.press("Continue")
     expect(steps).to_be_hidden()
@@ -96,6 +105,10 @@ def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
     learner.cell("task-nodes").focus()
     page.keyboard.type("a")
     assert page.evaluate(SOURCE, "task-nodes") == "# task: nodes\na"
+    # Selecting all and typing replaces only what is shown.
+    page.keyboard.press("Control+a")
+    page.keyboard.type("k")
+    assert page.evaluate(SOURCE, "task-nodes") == "# task: nodes\nk"
     page.locator(".k8slab-dock-toggle").click()
     # The terminal has not arrived yet, and must get these keys.
     page.keyboard.type("echo typed ahead\n")
@@ -111,7 +124,7 @@ def test_from_the_home_page_to_a_pod_that_comes_back(visit, shot):
     shot(page, "quiet-lesson")
 
     page.get_by_role("button", name="Show code").click()
-    for code in ("%load_ext k8slab", "# task: create", 'lab.run("30s")'):
+    for code in ("%load_ext k8slab", "# task: create", 'lab.run("7m")'):
         expect(page.locator(".jp-Notebook:visible").get_by_text(code).first).to_be_visible()
     assert shown_parts(page) == []
     page.get_by_role("button", name="Show Jupyter's menus").click()
@@ -170,7 +183,7 @@ def test_an_exercise_opens_in_the_workbench(visit):
 
 def test_a_line_with_a_fault_shows_its_label(visit):
     lines = visit(COURSE.entry("first-cluster").place).locator(".cm-line")
-    labels = ["Power off worker-2", "On the fork: Power on worker-2", "Power on worker-2"]
+    labels = ["Power off worker-2", "Power on worker-2", "On the fork: Power off worker-2"]
     expect(lines.filter(has_text="Power o")).to_have_text(labels)
 
 

@@ -55,7 +55,7 @@ def test_the_next_notebook_opens_in_the_same_page_with_a_new_kernel(chromium, ad
     with page.expect_worker(lambda worker: "spare" in worker.url):
         page.evaluate("release()")
         page.locator("#k8slab-dock").get_by_text("4 of 4 nodes Ready").wait_for()
-    expect(page.locator(".k8slab-guide-count")).to_have_text("1 of 16", timeout=PATIENCE)
+    expect(page.locator(".k8slab-guide-count")).to_have_text("1 of 11", timeout=PATIENCE)
     page.locator("#k8slab-dock canvas").click(position={"x": 60, "y": 20})
     page.locator(".k8slab-inspector").get_by_text("Roles").wait_for()
     page.get_by_role("button", name="Hint").click()

@@ -44,6 +44,8 @@ export class GuidedView {
   private hasJumped = false;
   /** The cell that the learner has last acted on. */
   private seen?: Cell;
+  /** The step's question, while its answer is hidden. */
+  private asking?: Cell;
   private wasLost = false;
   private frame = 0;
 
@@ -146,6 +148,7 @@ export class GuidedView {
         cell.toggleClass(WITHOUT_CODE, kindOf(cell).isHidden);
       }
     }
+    this.showAnswer();
     const [actions, main] = [this.actions(), this.mainAction()];
     const hadFocus = containsFocus(this.controls);
     for (const [action, node] of this.buttons) {
@@ -165,6 +168,14 @@ export class GuidedView {
       );
     setText(this.count, count);
     this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
+  }
+
+  /** Scroll to a question's answer when it appears, because the learner may have acted in the dock's scene. */
+  private showAnswer(): void {
+    const { stop } = this.guide.step;
+    const isOpen = Boolean(stop?.node.querySelector(".k8slab-unanswered"));
+    if (stop && stop === this.asking && !isOpen && !this.showsAll) this.scroller.hold(() => fromChoices(stop));
+    this.asking = isOpen ? stop : undefined;
   }
 
   private choose(showsAll: boolean): void {
