@@ -78,7 +78,7 @@ class Alternatives:
         assert trial.lab.change is not None
         with trial.lab.lock:
             steps, change = self._steps(cluster, trial.found), self._change(cluster, trial.lab.change)
-        labels = (_label(offered, one) for one in (offered.value, trial.value))
+        labels = (_label(offered, one) for one in _differing(offered.value, trial.value))
         return {
             "target": target,
             "value": value,
@@ -144,6 +144,15 @@ class Alternatives:
 
 def _target(offered: Offered) -> str:
     return field_target(offered.object, offered.path)
+
+
+def _differing(one: Any, other: Any) -> tuple[Any, Any]:
+    """Return two values, and of two maps only the keys that differ, unless one of them has none."""
+    if not (isinstance(one, dict) and isinstance(other, dict)):
+        return one, other
+    ours = {key: value for key, value in one.items() if other.get(key) != value}
+    theirs = {key: value for key, value in other.items() if one.get(key) != value}
+    return (ours, theirs) if ours and theirs else (one, other)
 
 
 def _label(offered: Offered, value: Any) -> str:

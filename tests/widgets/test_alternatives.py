@@ -196,3 +196,11 @@ def test_limited_help_refuses_even_a_cached_history():
 def test_an_unknown_field_is_an_error(outage):
     assert "no such field" in outage.alternatives.alternative(99, "field:a b", "1")["error"]
     assert "no such field" in outage.alternatives.control(0, "field:a b")["error"]
+
+
+def test_a_vague_result_is_a_sentence_of_its_history_and_maps_show_what_differs():
+    """A Service selects only the Pods that have all the labels of its selector."""
+    lab = played("run web --image=nginx --labels=app=web,tier=front --port=80", "5s", "expose pod web", "2s")
+    bars = Story(lab).tried("selector", "{app: web, tier: back}")["bars"]
+    assert [bar["label"] for bar in bars] == ["selector: {tier: front}", "selector: {tier: back}"]
+    assert bars[1]["result"] == "Stuck: The EndpointSlice controller finds no Pod for Service web"

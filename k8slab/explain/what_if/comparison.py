@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NamedTuple
 
-from k8slab.explain.what_if.divergence import Divergence, divergence
+from k8slab.explain.what_if.divergence import Divergence, divergence, own_sentence
 from k8slab.explain.what_if.results import Result, State, is_different, result_of, told_apart
 
 if TYPE_CHECKING:
@@ -59,12 +59,16 @@ def compare(original: History, other: History, end: int) -> Comparison:
     start = min((one.found.groups[0][0].time for one in (original, other) if one.found.groups), default=end)
     ours, theirs = (result_of(one.cluster, one.found, start) for one in (original, other))
     parting = divergence(original.found, other.found, end)
+    is_other = is_different(ours, theirs)
+    if parting:
+        ours = ours.with_sentence(own_sentence(original.found, other.found))
+        theirs = theirs.with_sentence(own_sentence(other.found, original.found))
     texts = told_apart(ours, theirs, parting.step) if parting else (ours.text, theirs.text)
     bars = _bar(original.found, ours, texts[0], start, end), _bar(other.found, theirs, texts[1], start, end)
     if parting is None:
         return Comparison(bars, None, max(len(other.found.entries) - 1, 0), False, False)
     time = _on_bars(parting, bars, start)
-    return Comparison(bars, time, max(parting.step - 1, 0), parting.is_reaction, is_different(ours, theirs))
+    return Comparison(bars, time, max(parting.step - 1, 0), parting.is_reaction, is_other)
 
 
 def _on_bars(parting: Divergence, bars: tuple[Bar, Bar], start: int) -> int:

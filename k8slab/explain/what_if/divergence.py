@@ -49,6 +49,15 @@ def divergence(original: Walkthrough, other: Walkthrough, end: int) -> Divergenc
     return Divergence(time, step, any(one.is_reaction for one in found))
 
 
+def own_sentence(found: Walkthrough, other: Walkthrough) -> str:
+    """Return the sentence of a component's step that another walkthrough lacks: its open wait, or else its first."""
+    theirs = {_GENERATED.sub("", entry.text) for entry in other.entries}
+    own = [one for one in found.entries if one.actor != USER and _GENERATED.sub("", one.text) not in theirs]
+    is_unfinished = found.outcome is not None and found.outcome.state != "finished"
+    told = [one for one in own if found.outcome and one.text in found.outcome.text] if is_unfinished else own
+    return told[0].text if told else ""
+
+
 def _different_occurrences(original: Walkthrough, other: Walkthrough, end: int) -> Iterator[Divergence]:
     """Yield the first difference for each kind of step. Jitter can change how entries group them, but not these."""
     # Among nodes with the same score, the scheduler's choice is random too.

@@ -33,6 +33,11 @@ def change_of(cluster: Cluster, other: Cluster, origin: Origin) -> Change:
     part = _excerpt(changed, origin.path) or {}
     yaml = encode_yaml(excerpt | part | {"metadata": metadata | (part.get("metadata") or {})})
     command, is_immutable = _command(cluster, other, origin)
+    if not origin.is_created and not is_immutable and origin.path[0] != "status":
+        # The other history has sent this patch, so it works although the object may be gone by now.
+        command = command or _patch_command(origin, *_patch(origin.manifest, changed, origin))
+        sentence = _("Run this command while {kind} {name} exists.").format(kind=key.kind, name=key.name)
+        return Change(origin.name, field, origin.value, sentence if command else "", "", command)
     if origin.value is None:
         yaml, sentence = "", _("Remove {field} from the manifest of {kind} {name}.")
     else:
@@ -73,17 +78,26 @@ def _command(cluster: Cluster, other: Cluster, origin: Origin) -> tuple[str, boo
         # Defaults beside the field may have to go with it, as `rollingUpdate` does for the strategy Recreate.
         manifests.append(with_value(before, parent, value_at(to_dict(wanted), parent)))
     for manifest in manifests:
-        patch, kind = difference(before, manifest, origin.resource)
-        if not (patch := _without_hints(patch)):
+        patch, kind = _patch(before, manifest, origin)
+        if not patch:
             break
         response = trial.gate.handle(Override(trial, origin, 0).patch().replace(body=patch, content_type=kind))
         if response.is_success:
-            key = origin.key._replace(namespace="" if origin.key.namespace == "default" else origin.key.namespace)
-            options = ["--type=merge"] if kind == MERGE_PATCH else []
-            return commands.kubectl("patch", key, *options, "-p", commands.compact(patch)), False
+            return _patch_command(origin, patch, kind), False
         if _IMMUTABLE.search(str(response.body.get("message"))):
             return "", True
     return "", False
+
+
+def _patch(before: dict[str, Any], after: dict[str, Any], origin: Origin) -> tuple[dict[str, Any], str]:
+    patch, kind = difference(before, after, origin.resource)
+    return _without_hints(patch), kind
+
+
+def _patch_command(origin: Origin, patch: dict[str, Any], kind: str) -> str:
+    key = origin.key._replace(namespace="" if origin.key.namespace == "default" else origin.key.namespace)
+    options = ["--type=merge"] if kind == MERGE_PATCH else []
+    return commands.kubectl("patch", key, *options, "-p", commands.compact(patch)) if patch else ""
 
 
 def _without_hints(patch: Any) -> Any:

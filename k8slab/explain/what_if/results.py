@@ -38,12 +38,21 @@ class Result(NamedTuple):
     Attributes:
         facts: further true phrases by topic, for two histories whose texts are the same.
         exact: the text with a time that is not rounded to minutes.
+        is_vague: whether the text names neither an achievement nor a cause.
     """
 
     state: State
     text: str
     facts: dict[str, str] = {}
     exact: str = ""
+    is_vague: bool = False
+
+    def with_sentence(self, sentence: str) -> Result:
+        """Return a result that has one of its history's sentences in place of a vague text."""
+        if not self.is_vague or not sentence:
+            return self
+        form = {"stuck": _("Stuck: {cause}"), "waiting": _("Waiting: {cause}")}.get(self.state, "{cause}")
+        return self._replace(text=form.format(cause=sentence.rstrip(".。")), exact="", is_vague=False)
 
 
 @dataclass
@@ -81,13 +90,13 @@ def result_of(cluster: Cluster, found: Walkthrough, start: int) -> Result:
     facts = dict(story.facts()) | {"last": _("last step after {time}").format(time=_time_name(last - start))}
     facts["steps"] = ngettext("{n} step", "{n} steps", len(found.entries)).format(n=len(found.entries))
     if unfinished := story.unfinished():
-        return Result(*unfinished, facts)
+        return Result(*unfinished, facts, is_vague=unfinished[1] in (_("Stuck"), _("Still waiting")))
     times = [time for one in story.main if (time := one.settled()) is not None]
     # An export may have left out the outcome, and then it is not known whether all work is done.
     plain = N_("Finished after {time}") if found.outcome else N_("Last step after {time}")
     text, time = _(story.achievement() if times else plain), max(times, default=last) - start
     exact = text.format(time=duration_name(time)) if time >= MINUTE else ""
-    return Result("finished", text.format(time=_time_name(time)), facts, exact)
+    return Result("finished", text.format(time=_time_name(time)), facts, exact, is_vague=not times and time < SECOND)
 
 
 def is_different(ours: Result, theirs: Result) -> bool:

@@ -276,6 +276,19 @@ def test_the_command_makes_the_change(field, value, read):
     assert read(lab.get("deployment/web").spec) == value
 
 
+def test_a_volume_that_is_gone_has_the_documented_patch():
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec}
+    lab = played(claim, pod(volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]), "20s")
+    name = lab.get("pvc/data").spec.volumeName
+    lab.kubectl("delete pod/app pvc/data", echo=False)
+    lab.run("20s")
+    other = lab.what_if(f"pv/{name}", "persistentVolumeReclaimPolicy", "Retain")
+    assert (lab.list("pv"), other.get(f"pv/{name}").status.phase) == ([], "Released")
+    patch = '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+    assert (other.change.yaml, other.change.command) == ("", f"kubectl patch persistentvolume {name} -p '{patch}'")
+
+
 def test_an_immutable_field_has_yaml_and_no_command():
     change = played(pod()).what_if("pod/app", "containers[0].command", ["nginx"]).change
     assert change.yaml.endswith("spec:\n  containers:\n  - command:\n    - nginx\n    name: app\n")
