@@ -71,7 +71,7 @@ class WhatNext(Prediction):
 
     def __init__(self, shell: Any, lab: Lab, found: Walkthrough, index: int, question: Question) -> None:
         super().__init__(question.text, question.choices, question.right + 1)
-        self.lead, self.is_instant = _("What happens next?"), True
+        self.lead, self.is_instant = _("Why?") if question.subject == "why" else _("What happens next?"), True
         self._shell, self._lab, self._found, self._index = shell, lab, found, index
         #: Called when the answer is shown.
         self.on_reveal: Callable[[], None] = lambda: None
