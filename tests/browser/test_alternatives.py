@@ -145,6 +145,19 @@ def test_a_lessons_what_if_fills_a_phones_window(live):
     expect(live.page.get_by_role("button", name="Try 30")).to_be_in_viewport(ratio=1)
 
 
+def test_an_action_that_could_not_be_repeated_gets_a_note(live):
+    lab = played(WEB, "5s")
+    lab.kubectl(f"delete pod {lab.list('pods', 'default')[0].metadata.name}", echo=False)
+    live.show(DOCK, board=(view := lab.view()))
+    view._step_through(lab._walkthrough(0), 1, offer=(1, "field:deployment/web spec.replicas", "0"))
+    live.sync()
+    expect(live.view).to_contain_text("Looking for a value")
+    live.sync()
+    live.page.get_by_role("button", name="Try 0").click()
+    live.sync()
+    expect(live.view.locator(".k8slab-try-note")).to_contain_text("kubectl delete at")
+
+
 def test_a_replay_offers_only_the_value_that_it_carries(open_page, tmp_path):
     played(WEB, "20s").export(tmp_path / "replay.html", what_if=True)
     page = open_page(tmp_path / "replay.html", 1366, 768)

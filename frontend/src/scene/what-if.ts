@@ -25,6 +25,11 @@ function suggestionText(value: string): string {
   return value.length > LONG ? _("Try the suggested value") : _("Try {value}", { value });
 }
 
+/** Return a sentence in parts, of which those between backticks are code. */
+function withCode(text: string): (HTMLElement | string)[] {
+  return text.split(/`([^`]+)`/).map((part, at) => (at % 2 ? el("code", {}, part) : part));
+}
+
 export interface PanelActions {
   ask: Ask;
   /** Show the other history, or without one the original. Without a step, it stays near the one that is shown. */
@@ -177,7 +182,7 @@ export class WhatIfPanel {
     const short = bars?.map((bar) => ({ ...bar, label: bar.label.replace(`${this.field.label}: `, "") }));
     this.bars = walkthrough && short && new HistoryBars(short, partsAt, walkthrough.first ?? 0, choose);
     this.element.classList.toggle("is-comparing", Boolean(this.bars));
-    const remarks = notes.map((note) => el("p", { class: "k8slab-try-note" }, note));
+    const remarks = notes.map((note) => el("p", { class: "k8slab-try-note" }, ...withCode(note)));
     this.comparison.replaceChildren(...(this.bars ? [this.bars.element, ...remarks] : []));
     this.showChange(change);
     this.showSuggestion();
@@ -208,6 +213,6 @@ export class WhatIfPanel {
     this.links.append(opener);
     const texts = [change.yaml, change.command].filter(Boolean);
     const blocks = texts.map((text) => el("pre", {}, ...copyable(text.trimEnd()).filter((part) => part !== " ")));
-    this.change.append(el("p", {}, change.instruction), el("div", {}, ...blocks));
+    this.change.append(el("p", {}, ...withCode(change.instruction)), el("div", {}, ...blocks));
   }
 }
