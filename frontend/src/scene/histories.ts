@@ -67,9 +67,10 @@ export class Histories {
     if (this.buttons.hasFocus) this.stage.focus();
     if (this.panel && !this.panel.isInUse && (hasMoved || isSecretive)) this.dropPanel();
     const shown = (!isSecretive && !this.other && fields?.[index]) || [];
-    this.buttons.show(shown);
     const offered = offer?.step === index && shown.find(({ target }) => target === offer.target);
     if (offered && !this.panel && !this.isOfferDeclined) this.open(offered);
+    // A lesson's field is the only one until the learner has tried or declined it, so that it stands out.
+    this.buttons.show(offered && this.panel?.field === offered && !this.isComparing ? [offered] : shown);
     this.buttons.mark(this.panel?.field.target);
     this.panel?.mark(this.other ? OTHER : ORIGINAL, index);
   }
