@@ -183,7 +183,7 @@ class WhatIf(Prediction):
             self.reveal()
             return
         self._open(story.step, offer=(story.step, story.target, story.value), on_alternative=self._tried)
-        self._say(_("Now test your prediction: in the scene on the board, try the value {value}."))
+        self._say(_("Now test your prediction with the Try button in the scene on the board."))
 
     def _tried(self, alternative: Alternative) -> None:
         if self._is_revealed or alternative.get("error"):
@@ -191,12 +191,15 @@ class WhatIf(Prediction):
         if self._story.is_tried(alternative):
             self._story.alternative = alternative
             self.reveal()
+        elif self._story.change.value is None:
+            self._say(_("That was an experiment of your own. To test your prediction, try it without the field."))
         else:
-            self._say(_("That was an experiment of your own. To test your prediction, try the value {value}."))
+            text = _("That was an experiment of your own. To test your prediction, try the value {value}.")
+            self._say(text.format(value=self._story.value))
 
     def _say(self, text: str) -> None:
         if self._card is not None:
-            self._card.status, self._card.action = text.format(value=self._story.value), _("Show the answer")
+            self._card.status, self._card.action = text, _("Show the answer")
 
     def reveal(self, actual: str | int | None = None) -> Reveal:
         """Show the answer and the other history, and return the verdict on the choice."""

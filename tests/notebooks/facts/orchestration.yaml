@@ -24,7 +24,7 @@ task-declare:
   output: service/db +ClusterIP .* 6379/TCP
 repeat:
 - says: Five replicas are running on healthy nodes
-  output: shop-\S+ +1/1 +Running
+  output: shop-\S+ +1/1 +Running .* 10\.244\.
   times: 5
 - says: orders are being saved
   output: order saved

@@ -53,17 +53,17 @@ two-databases:
     why: The Service uses all its ready Pods, so the new one gets connections too.
 
 second-database:
-  question: What if `db` had had two replicas, on different nodes? How long would its Service have had no ready endpoint?
+  question: What if `db` had a second replica, on another node? When is the lost Pod replaced, and what does the Service do until then?
   choices:
-  - text: Five minutes, until the lost Pod is replaced
-    why: The replacement takes as long as before, but the Service does not need it while another Pod is ready.
-  - text: Never, because the other Pod stays ready
+  - text: Within seconds, so the Service hardly waits
+    why: The wait comes from the Pod's toleration, and not from the number of replicas.
+  - text: After six minutes, and the Service uses the other Pod
     right: true
     why: For about 50 seconds, some connections still go to the lost Pod. Then the Service drops it, and uses only the other one.
-  - text: Until you give the Service the other Pod's address
-    why: A Service finds its Pods by their label, so nobody has to enter an address.
+  - text: After six minutes, and the Service has no ready endpoint
+    why: That happened with one replica. A Service forwards to all ready Pods with its label.
   what_if:
     object: replicaset/db-*
     field: spec.replicas
     value: 2
-    shows: (?s)\A(?!.*no ready endpoint).*from the ready endpoints of Service db
+    shows: (?s)\A(?!.*no ready endpoint).*from the ready endpoints of Service db.*\+5m5.s\] The ReplicaSet controller creates Pod db
