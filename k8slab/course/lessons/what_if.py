@@ -71,7 +71,7 @@ def _start(since: float | str | None, variables: dict[str, Any]) -> float | str 
         return since
     if since not in variables:
         raise ExerciseError(_("the notebook has no variable `{name}`: run the cells above").format(name=since))
-    return variables[since]  # type: ignore[no-any-return]
+    return variables[since]
 
 
 class Story:
