@@ -52,6 +52,8 @@ class Template:
         self._node = named[1] if named else first_node
         blank = next((at for at, line in enumerate(lines) if line not in right and line[0] != "#"), len(lines))
         self._before, self._after = lines[:blank], [line for line in lines[blank:] if line in right]
+        #: The lines of the answer that the learner must write.
+        self.own_lines = [line for line in right if line not in (*self._before, *self._after)]
 
     @property
     def has_later_commands(self) -> bool:

@@ -11,15 +11,15 @@ from copy import copy
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.base.sim.journal import Entry
+from k8slab.base.sim import request_log
 from k8slab.course.lessons.checkpoints.answer_source import Template, with_recording
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, is_simulated
 from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction
 from k8slab.course.lessons.checkpoints.own_files import OwnFiles
 from k8slab.course.lessons.checkpoints.quiet import run_trial
+from k8slab.course.lessons.checkpoints.task_objects import Target, TaskObjects, changed_by
 from k8slab.course.lessons.saved_lesson import Cell
-from k8slab.course.lessons.short_tasks import Attempt, ShortTask, with_answer
-from k8slab.engine.cluster.faults.names import is_attribute_change
+from k8slab.course.lessons.short_tasks import Attempt, ShortTask
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab import Lab
@@ -43,9 +43,11 @@ class Outcome(NamedTuple):
     passed: bool
     checks: int
     has_error: bool
-    targets: set[tuple[str, ...]]
-    #: The hint of the failed check, if that check reads only the cluster.
+    targets: set[Target]
+    #: The hint of the failed check.
     hint: str = ""
+    #: The requests of the lesson's answer. Other trials keep none, because a request refers to its whole cluster.
+    requests: Sequence[request_log.Entry] = ()
 
 
 class TaskTrials:
@@ -68,7 +70,7 @@ class TaskTrials:
 
     def is_about_task(self, action: LearnerAction) -> bool:
         """Return whether an action changes an object that the lesson's answer changes too."""
-        return bool(action.entries and _targets(action.entries) & self.reference.targets)
+        return bool(action.entries and changed_by(action.entries) & self.reference.targets)
 
     def solved_by(self, lab: Lab, actions: Sequence[LearnerAction]) -> Answer | None:
         """Return a cell that repeats the learner's solution, if their actions have solved the task on this lab."""
@@ -96,12 +98,47 @@ class TaskTrials:
         source = self._best(self._template.sources(chosen, max_pause=sys.maxsize))
         return Answer(source, chosen) if source else None
 
-    def hint_after(self, actions: Sequence[LearnerAction]) -> str:
-        """Return the hint for the learner's changes to the task's objects, without their other changes, or ""."""
-        related = list(filter(self.is_about_task, actions))
-        if not any(one.role == "outside" for one in related):
+    def hint_after(self, lab: Lab, actions: Sequence[LearnerAction]) -> str:
+        """Return the hint that the cell would give for the learner's attempts outside it, or "" if there are none."""
+        own = [one for one in actions if one.role == "outside"]
+        if not own or not self.reference.passed:
             return ""
-        return self._try(with_recording(with_answer(self._cell.task, ""), related)).hint
+        attempts = [one for one in actions if self._objects.are_touched_by(one)]
+        if not any(one in own for one in attempts):
+            # A check may depend on an object that it does not name, such as a Pod behind a Service.
+            attempts = [one for one in own if one.entries and (one.changes or changed_by(one.entries))]
+            if not attempts or self._outcome_of(attempts).checks == self._outcome_of([]).checks:
+                return ""
+        # A right solution that no cell can repeat must not get the hint of a wrong one.
+        groups = self._possible_commands(lab, own)
+        if groups and self._passing_commands(lab, groups) is not None and not self._is_given():
+            return ""
+        # The latest command replaces the earlier ones that changed nothing, as it would in the cell.
+        changes = [one for one in attempts[:-1] if one.changes or changed_by(one.entries)]
+        applied = self._template.manifests(own) if " -f" in attempts[-1].text else []
+        outcome = self._outcome_of([*changes, attempts[-1]], applied)
+        # Another change may have prepared the attempt, such as a new namespace or image.
+        whole = [one for one in actions if one in (*changes, attempts[-1]) or (one in own and one.entries)]
+        return max(outcome, self._outcome_of(whole), key=lambda one: one.checks).hint
+
+    def _outcome_of(self, actions: Sequence[LearnerAction], manifests: Sequence[str] = ()) -> Outcome:
+        """Return the outcome of the cell that repeats these actions best. A command may fail only in a cell."""
+        outcomes = list(map(self._try, manifests))
+        for source in self._template.sources(actions):
+            outcomes.append(self._try(source))
+            if not outcomes[-1].has_error:
+                break
+        return max(outcomes, key=lambda one: one.checks)
+
+    @cached_property
+    def _objects(self) -> TaskObjects:
+        variables = self._shell.user_ns | self.start.fork()
+        with request_log.recording() as checked:
+            for check in self._task.checks:
+                check.evaluate(variables["lab"], Attempt(), variables)
+        asks_for_look = any(one.needs_attempt for one in self._task.checks) or not self.reference.targets
+        lines = self._template.own_lines
+        return TaskObjects(lines, self.reference.targets, self.reference.requests, checked, asks_for_look)
 
     def _sent_from_container(self, actions: list[LearnerAction]) -> Answer | None:
         """Try the latest `kubectl exec` commands for a task that asks for an HTTP request.
@@ -210,27 +247,16 @@ class TaskTrials:
             self._files.remove(lab)
         length = len(lab.cluster.journal)
         attempt, variables = run_trial(self._shell, source, variables)
-        targets, checks = _targets(lab.cluster.journal.entries[length:]), self._task.checks
+        targets, checks = changed_by(lab.cluster.journal.entries[length:]), self._task.checks
         if not is_simulated(variables.get("lab")):
             return Outcome(False, 0, attempt.has_error, targets)
-        result = self._task.judge(variables["lab"], attempt, variables)
+        # The learner cannot read a trial's error message, so the hint must not refer to it.
+        result = self._task.judge(variables["lab"], attempt._replace(has_error=False), variables)
         if result.failed is None:
-            return Outcome(True, len(checks), attempt.has_error, targets)
-        hint = "" if result.failed.needs_attempt or attempt.has_error else result.lines[0]
-        return Outcome(False, checks.index(result.failed), attempt.has_error, targets, hint)
+            return Outcome(True, len(checks), attempt.has_error, targets, "", attempt.requests if has_files else ())
+        return Outcome(False, checks.index(result.failed), attempt.has_error, targets, " ".join(result.lines))
 
 
 def _attempt(actions: Sequence[LearnerAction]) -> Attempt:
     requests = [request for one in actions for request in one.requests]
     return Attempt("\n".join(one.text for one in actions), "".join(one.output for one in actions), requests=requests)
-
-
-def _targets(entries: Iterable[Entry]) -> set[tuple[str, ...]]:
-    """Return the objects, nodes and files that journal entries change."""
-    found: set[tuple[str, ...]] = set()
-    for entry in entries:
-        if entry.kind == "request" and entry.data.get("subresource") != "exec":
-            found.add((entry.data.get("resource", ""), entry.data.get("namespace", ""), entry.name))
-        elif entry.kind == "fault" and not is_attribute_change(entry.data["verb"], entry.data["targets"]):
-            found.add(tuple(entry.data["targets"][:2]))
-    return found

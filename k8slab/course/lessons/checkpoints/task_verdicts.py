@@ -69,9 +69,11 @@ class TaskVerdicts:
         return index in self.outside and self._cells[index].task == task
 
     def progress(self) -> str:
-        """Say what is still missing, if the learner has worked on the open task outside its cell."""
-        trials = self._open_trials()
-        hint = trials.hint_after(self._workspace.actions()) if trials else ""
+        """Say what is still missing, if the learner has attempted the open task outside its cell."""
+        if not (trials := self._open_trials()):
+            return ""
+        with self._lab.lock:
+            hint = trials.hint_after(self._lab, self._workspace.actions())
         return _("The task is not solved yet: {hint}").format(hint=hint) if hint else ""
 
     def trials_of(self, index: int, start: Checkpoint | None = None) -> TaskTrials:

@@ -135,6 +135,37 @@ def test_only_the_corrected_manifest_fills_an_empty_cell(page, tmp_path):
     assert 'price: "low"' in page.cells["task-make"] and "#>" not in page.cells["task-make"]
 
 
+@pytest.mark.parametrize(
+    ("line", "hint"),
+    [
+        (CREATE, "The label is missing."),
+        (CREATE + "0", "The price is 30."),
+        (CREATE.replace("menu", "meun"), "The price is (none)."),
+        (CREATE.replace("literal", "text"), "The price is (none)."),
+        (LABEL, "The price is (none)."),
+        ("kubectl get configmaps", ""),
+        ("kubectl create configmap --help", ""),
+        (f"{CREATE} --dry-run=client -o yaml > menu.yaml", ""),
+        ("kubectl create secret generic other", ""),
+        ("kubectl delete configmap first", ""),
+    ],
+)
+def test_only_a_command_about_the_task_is_an_attempt_and_none_is_recorded(page, line, hint):
+    page.play("task-make")
+    page.type(line)
+    assert page.shell.k8slab_tasks.verdicts.progress() == (hint and f"The task is not solved yet: {hint}")
+    assert page.records == {}
+
+
+def test_a_change_to_what_only_the_checks_read_is_an_attempt(page, tmp_path):
+    checks = "[{get: configmap/first .metadata.labels.a, is: '', hint: Leave it.}, {run: cat note, hint: No note.}]"
+    (tmp_path / "support/mine/tasks.yaml").write_text(f"make: {{answer: node.sh('echo a > note'), checks: {checks}}}")
+    page.release(CELLS | {"handles": "node = lab.node('control-plane-1')"})
+    page.play("task-make")
+    page.type("kubectl label configmap first a=b")
+    assert page.shell.k8slab_tasks.verdicts.progress().endswith("Leave it.")
+
+
 def test_a_draft_or_a_look_at_the_help_is_no_wrong_attempt(page):
     page.play("task-make")
     for command in (f"{CREATE} --dry-run=client -o yaml", "kubectl explain configmap", "kubectl create --help"):
