@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
+from copy import deepcopy
 from typing import TYPE_CHECKING, Any
 
 from k8slab.errors import ApiError, K8sLabError
 from k8slab.explain.what_if.origin import Origin, body_of
-from k8slab.explain.what_if.paths import has_items, value_at, with_value
+from k8slab.explain.what_if.paths import Item, has_items, value_at, with_value
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import APPLY_PATCH, MERGE_PATCH, Options, Request
 from k8slab.kube.apiserver.verbs.patch import apply, read_patch
@@ -77,14 +78,22 @@ class Override:
         if stored is None:
             return request
         try:
-            kind = request.content_type.partition(";")[0]
-            patched, _rest = apply(kind, to_dict(stored), read_patch(request.body, kind), type(stored))
+            patched = _patched(to_dict(stored), request, type(stored))
+            changed = self._with_value(_patched(self._as_original(to_dict(stored)), request, type(stored)))
         except K8sLabError:  # The API server refuses this patch for the same reason.
             return request
-        changed = self._with_value(patched)
         if changed == patched:
             return request
         return request.replace(body=merge_diff(to_dict(stored), changed), content_type=MERGE_PATCH)
+
+    def _as_original(self, manifest: dict[str, Any]) -> dict[str, Any]:
+        """Put the original value back into an item, because a patch may find the item by it, as for a port."""
+        path = self.origin.path
+        original = value_at(self.origin.manifest, path)
+        if original is None or len(path) < 2 or not isinstance(path[-2], Item) or value_at(manifest, path) is None:
+            return manifest
+        restored: dict[str, Any] = with_value(manifest, path, original)
+        return restored
 
     def patch(self) -> Request:
         """Return the request that gives the value to an object which the user does not write at this time."""
@@ -114,3 +123,9 @@ class Override:
         applied = with_value(applied, path, value)
         changed = with_value(changed, LAST_APPLIED, json.dumps(applied, separators=(",", ":"), sort_keys=True) + "\n")
         return changed
+
+
+def _patched(manifest: dict[str, Any], request: Request, cls: type) -> dict[str, Any]:
+    kind = request.content_type.partition(";")[0]
+    patched: dict[str, Any] = apply(kind, manifest, read_patch(deepcopy(request.body), kind), cls)[0]
+    return patched

@@ -140,6 +140,16 @@ def test_a_removed_field_has_its_default_and_a_later_apply_knows_that():
     assert "replicas" not in found.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]
 
 
+def test_a_later_patch_finds_an_item_whose_key_has_the_other_value():
+    target = {"spec": {"ports": [{"port": 80, "targetPort": 81}]}}
+    lab = played("create service clusterip web --tcp=80", f"patch service web -p '{json.dumps(target)}'")
+    other = lab.what_if("service/web", "ports[0].port", 8080)
+    assert ([(one.port, one.targetPort) for one in other.get("service/web").spec.ports], other.change.notes) == (
+        [(8080, 81)],
+        (),
+    )
+
+
 def test_a_container_that_the_user_adds_later_is_not_there_earlier():
     sidecar = json.dumps({"spec": {"template": {"spec": {"containers": [{"name": "log", "image": "redis:8"}]}}}})
     lab = played(WEB, "5s", f"patch deployment web -p '{sidecar}'", "15s")
