@@ -3,6 +3,8 @@
 import { _ } from "../../../frontend/src/i18n";
 import { keepCell, passOn, takePlace } from "./host.js";
 
+const ARROWS = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
+
 /** Text with `code` spans, as nodes: what people write stays text. */
 function marked(text) {
   const holder = document.createDocumentFragment();
@@ -17,6 +19,7 @@ function marked(text) {
 
 function render({ model, el }) {
   const group = `k8slab-question-${model.model_id || Math.random()}`;
+  const radios = () => [...el.querySelectorAll("input:enabled")];
 
   function choice(text, number) {
     const right = model.get("right");
@@ -47,12 +50,14 @@ function render({ model, el }) {
 
   function draw() {
     const focused = el.matches(":focus-within");
+    const place = radios().findIndex((radio) => radio.matches(":focus"));
     const head = document.createElement("p");
     const lead = document.createElement("b");
     lead.textContent = model.get("lead") ? `${model.get("lead")} ` : _("Predict. ");
     head.append(lead, marked(model.get("question")));
     const list = document.createElement("div");
     list.setAttribute("role", "radiogroup");
+    list.setAttribute("aria-label", head.textContent);
     list.append(...model.get("choices").map((text, index) => choice(text, index + 1)));
     const status = document.createElement("p");
     status.className = "status";
@@ -66,10 +71,20 @@ function render({ model, el }) {
     }
     el.replaceChildren(head, list, status);
     takePlace(el, model.get("kept"));
-    if (focused) (el.querySelector("input:checked:enabled") ?? el).focus({ preventScroll: true });
+    if (focused) (radios()[place] ?? el.querySelector("input:checked:enabled") ?? el).focus({ preventScroll: true });
   }
 
-  const press = (event) => passOn(event, el);
+  // The arrow keys only move the focus, because a review question shows its answer at the first choice.
+  function press(event) {
+    if (passOn(event, el) || event.altKey || event.ctrlKey || event.metaKey) return;
+    const all = radios();
+    const place = all.indexOf(event.target);
+    if (place < 0 || !(event.key in ARROWS || event.key === "Enter")) return;
+    event.preventDefault();
+    if (event.key === "Enter") event.target.click();
+    else all.at((place + ARROWS[event.key]) % all.length).focus();
+  }
+
   el.classList.add("k8slab-question");
   el.tabIndex = -1;
   el.dataset.lmSuppressShortcuts = "true"; // arrow keys choose here; JupyterLab would go to another cell
