@@ -8,6 +8,7 @@ import { firstCharacter, type Line } from "./readline";
 
 /** Tab completes a command, so the terminal must name the key that moves the focus instead. */
 export const LEAVING = N_("Press Shift+Tab to leave the terminal.");
+const UNREADABLE = N_("To hear the output, press Shift+Tab and turn on the switch Screen reader.");
 const SCROLLBACK_LINES = 5000;
 /** A hidden browser tab parses output slowly, so only this many characters may wait for it. */
 const MAX_BACKLOG = 500_000;
@@ -70,6 +71,12 @@ export class Screen {
     this.terminal.options.theme = theme;
   }
 
+  /** Whether screen readers get the output. xterm.js then ignores text that arrives without a key, such as an emoji. */
+  set isReadable(isReadable: boolean) {
+    this.terminal.options.screenReaderMode = isReadable;
+    this.describe();
+  }
+
   /** Write output above the line being edited. */
   write(text: string): void {
     this.backlog = (this.backlog + text).slice(-MAX_BACKLOG);
@@ -102,7 +109,7 @@ export class Screen {
     if (!this.host.clientWidth || !this.host.clientHeight) return;
     if (!this.terminal.element) {
       this.terminal.open(this.host);
-      this.terminal.textarea?.setAttribute("aria-description", _(LEAVING));
+      this.describe();
     }
     this.terminal.options.fontSize = fontSize(this.host);
     const size = this.fitter.proposeDimensions();
@@ -115,6 +122,11 @@ export class Screen {
       },
     );
     this.run();
+  }
+
+  private describe(): void {
+    const { textarea, options } = this.terminal;
+    textarea?.setAttribute("aria-description", _(options.screenReaderMode ? LEAVING : UNREADABLE));
   }
 
   private run(): void {

@@ -12,6 +12,7 @@ import { button, containsFocus, element } from "./dom";
 import { FileBar } from "./files";
 import type { KernelMessage, TabUpdate, ViewMessage } from "./protocol";
 import { LEAVING } from "./screen";
+import { ScreenReaderSwitch } from "./screen-reader";
 import { Tab } from "./tab";
 import css from "./terminal.css";
 import { isDarkPage, terminalTheme, watchTheme } from "./theme";
@@ -32,6 +33,7 @@ class TerminalView {
   private readonly tabs = new Map<number, Tab>();
   private readonly history: string[] = [];
   private readonly ending = new AbortController();
+  private readonly reader = new ScreenReaderSwitch(() => this.applyScreenReader(), this.ending.signal);
   private active = 0;
   private connected = false;
   private lastUse = 0;
@@ -45,6 +47,8 @@ class TerminalView {
     const { signal } = this.ending;
     const add = button("+", () => this.send({ k: "open" }), { title: _("New tab"), "aria-label": _("New tab") });
     const bar = element("div", { class: "k8slab-terminal-bar" }, this.tabList, add, this.files.toggle, this.clock.node);
+    // The switch comes last, so that it is one Shift+Tab away from the prompt.
+    bar.append(this.reader.node);
     const paused = element(
       "div",
       { class: "k8slab-terminal-paused" },
@@ -73,7 +77,8 @@ class TerminalView {
     watchTheme(() => this.applyTheme(), signal);
     this.applyTheme();
     model.on("msg:custom", this.receive);
-    model.on("change:screen_reader", this.applyScreenReader);
+    model.on("change:screen_reader", this.followTrait);
+    if (model.get("screen_reader")) this.followTrait();
     retry(
       () => this.send({ k: "hello" }),
       () => this.connected || signal.aborted,
@@ -83,7 +88,7 @@ class TerminalView {
   close(): void {
     this.ending.abort();
     this.model.off("msg:custom", this.receive);
-    this.model.off("change:screen_reader", this.applyScreenReader);
+    this.model.off("change:screen_reader", this.followTrait);
     for (const tab of this.tabs.values()) tab.dispose();
     this.root.remove();
     try {
@@ -196,10 +201,14 @@ class TerminalView {
     return label;
   }
 
-  private readonly applyScreenReader = (): void => {
-    for (const tab of this.tabs.values())
-      tab.screen.terminal.options.screenReaderMode = this.model.get("screen_reader");
+  private readonly followTrait = (): void => {
+    this.reader.isOn = this.model.get("screen_reader");
+    this.applyScreenReader();
   };
+
+  private applyScreenReader(): void {
+    for (const tab of this.tabs.values()) tab.screen.isReadable = this.reader.isOn;
+  }
 
   private applyTheme(): void {
     const theme = isDarkPage() ? "dark" : "light";
