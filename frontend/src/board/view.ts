@@ -254,6 +254,12 @@ export class View {
     for (const observer of [sizes, sight, themes]) signal.addEventListener("abort", () => observer.disconnect());
     signal.addEventListener("abort", keepCell(this.root));
     this.root.addEventListener("keydown", (event) => press(this, event));
+    // The dock sends this event for the board's shortcut.
+    this.root.addEventListener("k8slab-focus", () => {
+      if (this.steps.isInPlace) this.steps.focus({ preventScroll: true });
+      else if (this.mode === "board") this.board.mirror.focus();
+      else this.picture.focus({ preventScroll: true });
+    });
     this.root.addEventListener("focusout", (event) => {
       if (!this.board.mirror.element.contains(event.relatedTarget as Node)) this.board.focusOn(null);
     });

@@ -9,6 +9,7 @@ import { Signal } from "@lumino/signaling";
 import { StackedPanel } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { courseMetadata, forEachNotebook } from "../notebook/notebooks";
+import { areaOf, GO_TO } from "../notebook/shortcuts";
 import svgstr from "./dock.svg";
 import { NotebookDock } from "./notebook-dock";
 import { dockOutputs } from "./output";
@@ -50,6 +51,7 @@ export class Dock extends StackedPanel {
     this.node.setAttribute("role", "region");
     this.node.setAttribute("aria-label", _("Cluster"));
     this.wide.addEventListener("change", () => this.arrange());
+    window.addEventListener("keydown", (event) => this.onKey(event), true);
     tracker.currentChanged.connect(() => this.arrange());
     this.shell.currentChanged?.connect(() => this.arrange());
   }
@@ -123,6 +125,26 @@ export class Dock extends StackedPanel {
     }
     this.shell.activateById(this.id);
     this.front?.activate();
+  }
+
+  /** Move the focus for a shortcut. Jupyter's key bindings would not do, because the widgets suppress them. */
+  private onKey(event: KeyboardEvent): void {
+    const area = areaOf(event);
+    const notebook = area && this.front;
+    if (!notebook || document.querySelector(".jp-Dialog, dialog:modal")) return;
+    const dock = this.of(notebook);
+    if (!dock.enabled && !dock.isLent) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (!notebook.node.dispatchEvent(new CustomEvent(GO_TO, { detail: area, cancelable: true }))) return;
+    if (area === "task") notebook.content.activeCell?.node.focus();
+    else if (this.offered) {
+      if (!this.isVisible) this.shell.activateById(this.id);
+      // A panel that has just been shown is not laid out yet, and cannot take the focus.
+      MessageLoop.flush();
+      if (area === "board") dock.board.focusBoard();
+      else dock.goToTerminal();
+    }
   }
 
   protected override onAfterShow(): void {

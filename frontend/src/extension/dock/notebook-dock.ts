@@ -5,6 +5,7 @@ import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
 import { PaneMarks } from "../../board/pane-marks";
 import { _ } from "../../i18n";
 import { courseMetadata } from "../notebook/notebooks";
+import { showShortcut } from "../notebook/shortcuts";
 import { Connection } from "./connection";
 import { WidgetSlot } from "./slot";
 import { DockTabs } from "./tabs";
@@ -40,6 +41,7 @@ export class NotebookDock extends SplitPanel {
     this.terminal.addClass("k8slab-dock-terminal");
     this.toggle.className = "k8slab-dock-toggle";
     this.toggle.textContent = _("Terminal");
+    showShortcut(this.toggle, "terminal");
     this.toggle.addEventListener("click", () => {
       this.showTerminal(!this.terminalOpen);
       this.focusTerminal();
@@ -135,6 +137,13 @@ export class NotebookDock extends SplitPanel {
   private restoreTerminal(): void {
     if (this.usualSizes && !this.isLent) this.setRelativeSizes(this.usualSizes);
     this.usualSizes = null;
+  }
+
+  /** Open the terminal and give it the keyboard. Its button keeps what is typed until it has arrived. */
+  goToTerminal(): void {
+    this.toggle.focus();
+    if (!this.terminalOpen) this.showTerminal(true);
+    this.focusTerminal();
   }
 
   /** Give the terminal the keyboard. A hidden terminal cannot take it. */

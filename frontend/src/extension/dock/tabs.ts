@@ -5,6 +5,7 @@ import { BoxPanel, Widget } from "@lumino/widgets";
 import { _, N_ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import { courseMetadata } from "../notebook/notebooks";
+import { showShortcut } from "../notebook/shortcuts";
 import type { Connection, TabName } from "./connection";
 import { WidgetSlot } from "./slot";
 
@@ -34,6 +35,7 @@ export class DockTabs extends BoxPanel {
     const { lesson, exercise } = courseMetadata(notebook);
     for (const [name, title] of TITLES) {
       const tab = bar.appendChild(button(_(title), () => this.select(name)));
+      if (name === "board") showShortcut(tab, "board");
       const slot = new WidgetSlot(notebook, _(exercise ? EXERCISE : lesson ? STARTING : WAITING), () =>
         connection.renew(name),
       );
@@ -66,6 +68,13 @@ export class DockTabs extends BoxPanel {
       slot.setHidden(name !== selected);
     }
     this.refresh();
+  }
+
+  /** Show the board, and give the keyboard to its scene, to its picture, or else to its tab. */
+  focusBoard(): void {
+    this.select("board");
+    this.tabs.get("board")?.tab.focus();
+    this.pane("board").querySelector(".k8slab-view")?.dispatchEvent(new Event("k8slab-focus"));
   }
 
   private refresh(): void {

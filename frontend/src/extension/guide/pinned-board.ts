@@ -5,6 +5,7 @@ import { type BoxLayout, BoxPanel, type Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
+import { onShortcut, showShortcut } from "../notebook/shortcuts";
 
 export const PHONE = matchMedia("(width <= 760px)");
 
@@ -28,6 +29,17 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   });
   pinned.node.addEventListener("k8slab-ready", () => document.activeElement === terminal && own.focusTerminal());
   const toggle = button("", () => show(own.board.isHidden));
+  showShortcut(terminal, "terminal");
+  onShortcut(panel.node, (area) => {
+    if (area === "task" || pinned.isHidden) return false;
+    show(true, area === "terminal");
+    if (area === "board") own.board.focusBoard();
+    else {
+      terminal.focus();
+      own.focusTerminal();
+    }
+    return true;
+  });
   const showBar = (isShown: boolean) => {
     bar.setHidden(!isShown);
     menu.ariaExpanded = String(isShown);

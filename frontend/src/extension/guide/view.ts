@@ -8,6 +8,7 @@ import { _, N_ } from "../../i18n";
 import { onRestartNotice } from "../../restart-notice";
 import { prefersAll, setPrefersAll } from "../../show-all";
 import { button, containsFocus, element } from "../../terminal/dom";
+import { onShortcut, showShortcut } from "../notebook/shortcuts";
 import { answerFieldOf } from "./answer-field";
 import { selectBlank, selectClickedBlank } from "./blank";
 import { type Action, Guide } from "./guide";
@@ -103,6 +104,11 @@ export class GuidedView {
       if (isToggle && !this.showsAll && this.guide.step.stop)
         this.scroller.hold(() => results([this.guide.step.stop as CodeCell]));
     });
+    onShortcut(panel.node, (area) => {
+      const isForStep = area === "task" && !this.showsAll;
+      if (isForStep) this.returnToStep();
+      return isForStep;
+    });
     activateLinkTargets(content, () => this.scroller.release());
     onRestartNotice(panel.node, () => this.onRestore());
     this.draw();
@@ -117,6 +123,7 @@ export class GuidedView {
         button(_(label), () => this.perform(action)),
       );
     const all = button(_("Show all"), () => this.choose(true), { class: "k8slab-guide-all" });
+    showShortcut(this.controls, "task");
     this.controls.append(...this.buttons.values(), this.key, this.note, this.count, all);
     // The notebook would move the focus to its active cell, and take Enter for itself.
     this.controls.dataset.lmSuppressShortcuts = "true";
@@ -192,6 +199,13 @@ export class GuidedView {
     this.focusStep();
     this.focusBlank();
     this.scroller.hold(() => whole(cells));
+  }
+
+  /** Take the keyboard back from the terminal or the board. */
+  private returnToStep(): void {
+    const { cells, stop } = this.guide.step;
+    (stop ?? cells[0])?.node.focus({ preventScroll: true });
+    this.goToStep();
   }
 
   /** Select a task's blank, so that typing replaces it. On a touch screen, the keyboard would cover the text. */

@@ -14,6 +14,7 @@ import { clearRecorded } from "../dock/recorded";
 import { handInButton } from "../hub/hand-in";
 import { hasVariable } from "../notebook/kernel-variables";
 import { courseMetadata } from "../notebook/notebooks";
+import { type Area, onShortcut, showShortcut } from "../notebook/shortcuts";
 import { isTemporary } from "../site/temporary-storage";
 import { cellsToReplay, hiddenCells, type Part, partsOf, setSkipped } from "./cells";
 import { confirmed, type Exits, PracticeView } from "./practice-view";
@@ -74,8 +75,8 @@ export class Workbench extends BoxPanel {
       { class: "k8slab-workbench-bar" },
       button(_("← Back to the notebook"), leave),
       this.status,
-      ...(hasTask ? [this.toggle(_("Task"), this.task)] : []),
-      this.toggle(_("Board"), board),
+      ...(hasTask ? [this.toggle(_("Task"), this.task, "task")] : []),
+      this.toggle(_("Board"), board, "board"),
       this.restart,
       ...(practice ? [practice.toolbar] : []),
       ...(isTemporary() ? [] : [button(_("Save"), () => panel.context.save())]),
@@ -88,6 +89,7 @@ export class Workbench extends BoxPanel {
     this.panes.handleMoved.connect(() => {
       this.wasDragged = true;
     });
+    onShortcut(panel.node, (area) => this.goTo(area));
     this.node.addEventListener("k8slab-ready", () => this.afterStart());
     panel.sessionContext.statusChanged.connect(this.onKernelStatus, this);
     panel.context.saveState.connect(this.onSaveState, this);
@@ -125,7 +127,7 @@ export class Workbench extends BoxPanel {
   }
 
   /** Return a checkbox that shows or hides a pane, which makes room for wide output in the terminal. */
-  private toggle(name: string, pane: Widget): HTMLElement {
+  private toggle(name: string, pane: Widget, area: Area): HTMLElement {
     const box = element("input", { type: "checkbox", checked: "" });
     this.toggles.set(pane, box);
     box.addEventListener("change", () => {
@@ -133,7 +135,21 @@ export class Workbench extends BoxPanel {
       this.arrange();
       this.tellTerminal("k8slab-focus");
     });
-    return element("label", {}, box, name);
+    const label = element("label", {}, box, name);
+    showShortcut(label, area);
+    return label;
+  }
+
+  /** Move the focus for a shortcut, and show the pane if the learner may. */
+  private goTo(area: Area): boolean {
+    if (!this.isVisible) return false;
+    const pane = { task: this.task, terminal: this.terminal, board: this.dock.board }[area];
+    if (pane.isHidden) this.toggles.get(pane)?.click();
+    if (pane.isHidden) return true;
+    if (area === "task") this.task.node.focus();
+    else if (area === "board") this.dock.board.focusBoard();
+    else this.tellTerminal("k8slab-focus");
+    return true;
   }
 
   /** Show the panes that the page of an incident or an exam needs. The learner's own choice lasts until that changes. */
