@@ -210,7 +210,7 @@ def test_play_lets_time_pass_while_a_cell_is_free_or_busy(notebook, view):
 
 
 def test_summary_for_screen_readers(notebook, view):
-    view.locator('[aria-live="polite"]', has_text="6 Running").wait_for(state="attached")
+    view.locator("[aria-live]", has_text="6 Running").wait_for(state="attached")
 
 
 @pytest.mark.thorough

@@ -526,11 +526,13 @@ export class View {
     this.root.dispatchEvent(new CustomEvent("k8slab-inspect", { bubbles: true, detail }));
   }
 
-  /** Tell screen readers the summary, at most every two seconds so that it can be heard to the end. */
+  /** Tell screen readers the summary while the board has the focus, at most every two seconds. */
   private announceSoon(): void {
     this.timers.speech ||= window.setTimeout(() => {
       this.timers.speech = 0;
       const text = Legend.summary(this.session.replica);
+      // Beside a lesson, the Pods' states would drown the answer to the learner's action.
+      this.speaker.setAttribute("aria-live", this.root.matches(":focus-within") ? "polite" : "off");
       if (this.speaker.textContent !== text) this.speaker.textContent = text;
     }, 2000);
   }

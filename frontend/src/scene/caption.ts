@@ -38,7 +38,9 @@ export class Caption {
   show(step: Step): void {
     this.fullNames = new Map(step.fullNames);
     this.element.dataset.kind = step.kind;
-    this.shown.replaceChildren(...linesOf(step));
+    // A screen reader would repeat a sentence that is put in again.
+    const lines = el("div", {}, ...linesOf(step));
+    if (lines.innerHTML !== this.shown.innerHTML) this.shown.replaceChildren(...lines.childNodes);
   }
 
   /** Take the height that any of these steps needs, so that the picture below stays in place. */

@@ -343,7 +343,8 @@ export class StepThrough {
     const step = steps[index];
     // A button that is removed or disabled would drop the keyboard focus.
     if (this.details.matches(":focus-within")) this.details.focus({ preventScroll: true });
-    else if (this.quiz.hasFocus || (!index && this.back.matches(":focus"))) this.next.focus({ preventScroll: true });
+    else if (this.quiz.hasFocus || (!index && this.back.matches(":focus")))
+      (this.next.disabled ? this.section : this.next).focus({ preventScroll: true });
     this.caption.show(step);
     this.quiz.clear();
     const { remarks = [], outcome } =

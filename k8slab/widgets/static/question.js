@@ -1,5 +1,6 @@
 // A question with choices. A click chooses; the choice can change until the answer is shown.
 
+import { announce, liveRegion } from "../../../frontend/src/announce";
 import { _ } from "../../../frontend/src/i18n";
 import { keepCell, passOn, takePlace } from "./host.js";
 
@@ -85,15 +86,25 @@ function render({ model, el }) {
     else all.at((place + ARROWS[event.key]) % all.length).focus();
   }
 
+  function tell() {
+    if (!model.get("right")) return;
+    draw();
+    const rows = [...el.querySelectorAll(".choice.chosen, .choice.right")];
+    announce(rows.map((row) => `${row.dataset.verdict}: ${row.innerText}`).join(" "));
+  }
+
+  liveRegion();
   el.classList.add("k8slab-question");
   el.tabIndex = -1;
   el.dataset.lmSuppressShortcuts = "true"; // arrow keys choose here; JupyterLab would go to another cell
   el.addEventListener("keydown", press);
   const letCell = keepCell(el);
   model.on("change", draw);
+  model.on("change:right", tell);
   draw();
   return () => {
     model.off("change", draw);
+    model.off("change:right", tell);
     el.removeEventListener("keydown", press);
     letCell();
   };

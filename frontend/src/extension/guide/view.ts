@@ -16,6 +16,7 @@ import { LessonBar } from "./lesson-bar";
 import { activateLinkTargets } from "./links";
 import { PlainCells } from "./plain-cells";
 import { fromChoices, results, Scroller, whole } from "./scroller";
+import { announceResults, describeStep } from "./spoken-step";
 import { isEdited, kindOf } from "./steps";
 
 /** The buttons in their order on the screen, which does not depend on the main action. */
@@ -62,6 +63,7 @@ export class GuidedView {
       () => this.draw(),
       () => this.goToStep(),
     );
+    announceResults(content, this.guide);
     this.addControls();
     panel.toolbar.insertItem(0, "k8slab-guide", this.back);
     this.bar = new LessonBar(
@@ -156,6 +158,7 @@ export class GuidedView {
       }
     }
     this.showAnswer();
+    if (!this.showsAll) describeStep(guide.step);
     const [actions, main] = [this.actions(), this.mainAction()];
     const hadFocus = containsFocus(this.controls);
     for (const [action, node] of this.buttons) {

@@ -99,6 +99,7 @@ export class Workbench extends BoxPanel {
   /** Create the lab, unless the kernel already has one. */
   async start(): Promise<void> {
     this.task.enabled = this.isSetUp = false;
+    this.status.removeAttribute("aria-live");
     this.status.textContent = _("Starting the cluster…");
     await this.panel.sessionContext.ready;
     const kernel = this.panel.sessionContext.session?.kernel;
@@ -188,6 +189,7 @@ export class Workbench extends BoxPanel {
       if (hasFailed || this.isDisposed) break;
     }
     this.terminal.node.inert = this.task.node.inert = false;
+    this.status.removeAttribute("aria-live");
     this.status.textContent = hasFailed ? _("The set-up failed. Go back to the notebook to see the error.") : "";
     this.task.enabled = this.isSetUp = !hasFailed;
     this.afterStart();
@@ -240,6 +242,9 @@ export class Workbench extends BoxPanel {
     if (!this.isSetUp || state === "started") return;
     const time = new Date().toLocaleTimeString([], { timeStyle: "short" });
     const isSaved = state === "completed" && !isTemporary();
+    // The notebook is saved every few seconds, so only a failure is announced.
+    this.status.setAttribute("aria-live", isSaved ? "off" : "polite");
+    if (!isSaved && this.status.textContent === _("Not saved")) return;
     this.status.textContent = isSaved ? _("Saved at {time}", { time }) : _("Not saved");
   }
 

@@ -3,6 +3,7 @@
 import { Dialog, showDialog } from "@jupyterlab/apputils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
+import { announce, displayedText, liveRegion } from "../../announce";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Connection } from "../dock/connection";
@@ -69,6 +70,7 @@ export class PracticeView extends Widget {
     private readonly afterAction: () => void,
   ) {
     super();
+    liveRegion();
     this.addClass("k8slab-practice");
     this.node.append(this.progress, this.content);
     connection.practiceChanged.connect(this.draw, this);
@@ -99,6 +101,7 @@ export class PracticeView extends Widget {
       else this.content.append(node);
       node.querySelectorAll("button")[focused]?.focus();
       this.drawn[index] = { key, node };
+      if (block.reveal && old) setTimeout(() => announce(displayedText(node)), 100);
       if (block.top) this.parent?.node.scrollTo(0, 0);
       // Markdown is rendered a moment later.
       else if (block.reveal && old && (block.html || block.markdown)) {
@@ -111,7 +114,6 @@ export class PracticeView extends Widget {
   private nodeOf(block: Block): HTMLElement {
     if (block.summary) return this.expandable(block.summary, block.blocks ?? []);
     const node = element("div", { class: `k8slab-practice-block is-${block.style ?? Object.keys(block)[0]}` });
-    if (block.reveal) node.setAttribute("role", "status");
     if (block.markdown) node.append(this.markdown(block.markdown));
     // The kernel has escaped everything that came from the learner, as it does for a cell's output.
     if (block.html) node.innerHTML = block.html;
