@@ -65,13 +65,15 @@ export class ExperimentBar extends Widget {
       this.buttons.replaceChildren(...buttons);
     }
     this.node.dataset.place = state?.place ?? "";
-    this.setHidden(!buttons.length);
+    this.setHidden(!text && !buttons.length);
   }
 
   private content({ place, changes, progress }: LessonState): [string, HTMLElement[]] {
     const action = (title: string, verb: string, attributes = {}) =>
       button(title, () => this.connection.act(verb, null), attributes);
     const back = action(_("Back to the lesson"), "back", { class: "is-primary" });
+    // A wrong attempt gets its hint even if it has changed nothing.
+    if (progress && !changes) return [progress, []];
     if (place === "earlier") return [_("This is the cluster of an earlier step."), [back]];
     if (place === "challenge" || place === "stage") {
       const [stay, reset] = [
@@ -84,8 +86,7 @@ export class ExperimentBar extends Widget {
     }
     if (place === "lesson") return ["", []];
     const buttons = [back, action(_("What happened?"), "explain"), action(_("Copy to the sandbox"), "copy")];
-    const remark = progress || _("The next step undoes this.");
-    return [`${_("Your experiment: {changes}.", { changes })} ${remark}`, buttons];
+    return [progress || `${_("Your experiment: {changes}.", { changes })} ${_("The next step undoes this.")}`, buttons];
   }
 
   private get checks(): CodeCell[] {
