@@ -5,7 +5,7 @@
 - `what_if`: the history that another value of a field would have caused
 - `diagnosis`, `chaos`: rules that trace a symptom or a request to its cause, and the help policy; chaos experiments
 - `walkthrough`: who acted after a command, and why
-- `analysis`: what the packages above share: the graph of references, findings and fixes, and the table of observed behaviour
+- `analysis`: what those share: the graph of references, findings and fixes, and the table of observed behaviour
 
 It may import `engine`, `programs`, `kube` and `base`.
 """
