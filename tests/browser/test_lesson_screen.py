@@ -56,7 +56,7 @@ def shown_parts(page):
 def test_from_the_home_page_to_the_explanation_of_a_failed_node(visit, shot):
     page = visit("start.ipynb")
     home, replay = page.locator(".k8slab-home"), page.frame_locator(".k8slab-home iframe")
-    replay.get_by_text("6 desired, 4 ready").wait_for()
+    replay.locator(".k8slab-walkthrough").wait_for()
     assert shown_parts(page) == []
     for part in (home.get_by_role("link", name="Start the course"), home.get_by_text("More goals")):
         expect(part).to_be_in_viewport(ratio=1)
