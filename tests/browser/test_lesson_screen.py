@@ -58,7 +58,7 @@ def test_from_the_home_page_to_the_explanation_of_a_failed_node(visit, shot):
     home, replay = page.locator(".k8slab-home"), page.frame_locator(".k8slab-home iframe")
     replay.locator(".k8slab-walkthrough").wait_for()
     assert shown_parts(page) == []
-    for part in (home.get_by_role("link", name="Start the course"), home.get_by_text("More goals")):
+    for part in (home.get_by_role("link", name="Start the course"), home.get_by_text("What is your goal?")):
         expect(part).to_be_in_viewport(ratio=1)
     assert home.locator(".is-goals button:visible").count() == 3
     shot(page, "quiet-home")
