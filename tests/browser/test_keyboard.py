@@ -168,8 +168,10 @@ def test_an_exercise_with_keys_alone(chromium, server, folder):
     learner.keyboard.type("kube-scheduler")
     learner.activate("Check")
     learner.hears("^All checks passed")
-    learner.press("Tab")
-    learner.activate("Check", limit=30)
+    # Tab indents in an editor, unless it follows Escape.
+    learner.tab_to("Your answer")
+    learner.press("Escape", "Tab")
+    learner.activate("Check")
     learner.hears("^(Correct|All checks passed)")
     expect(notebook.page.locator(".k8slab-workbench .k8slab-feedback").last).to_have_attribute("data-passed", "true")
     notebook.close()
