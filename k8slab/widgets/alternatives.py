@@ -82,7 +82,7 @@ class Alternatives:
         return {
             "target": target,
             "value": value,
-            "walkthrough": steps | {"first": comparison.common_step},
+            "walkthrough": steps | {"first": _first_step(offered, trial.found, comparison.common_step)},
             "bars": list(map(_bar, comparison.bars, labels)),
             "partsAt": comparison.parts_at,
             "notes": [translate_engine(one) for one in change.notes],
@@ -144,6 +144,14 @@ class Alternatives:
 
 def _target(offered: Offered) -> str:
     return field_target(offered.object, offered.path)
+
+
+def _first_step(offered: Offered, other: Walkthrough, common: int) -> int:
+    """Return the step after which the other history plays: the last common one, or the one before the field decides."""
+    for index, entry in enumerate(other.entries[: common + 1]):
+        if (offered.object, offered.path) in (one[:2] for one in entry.decided_by):
+            return max(index - 1, 0)
+    return common
 
 
 def _differing(one: Any, other: Any) -> tuple[Any, Any]:

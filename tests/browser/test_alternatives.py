@@ -128,6 +128,12 @@ def test_a_lesson_offers_its_value_but_not_while_the_learner_is_asked(live):
     live.page.get_by_label("Ask me what happens next").check()
     expect(live.page.locator(".k8slab-field-button, .k8slab-alternative")).to_have_count(0)
 
+    view._step_through(found, step, offer=(step, f"field:{field.object} {field.field}", "20"))
+    live.sync()
+    expect(live.view).to_contain_text("Looking for a value")
+    live.sync()
+    expect(live.page.get_by_role("button", name="Try 20")).to_be_in_viewport()
+
 
 def test_a_lessons_what_if_fills_a_phones_window(live):
     lab, found, step = failed_node()

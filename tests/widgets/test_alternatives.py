@@ -204,3 +204,17 @@ def test_a_vague_result_is_a_sentence_of_its_history_and_maps_show_what_differs(
     bars = Story(lab).tried("selector", "{app: web, tier: back}")["bars"]
     assert [bar["label"] for bar in bars] == ["selector: {tier: front}", "selector: {tier: back}"]
     assert bars[1]["result"] == "Stuck: The EndpointSlice controller finds no Pod for Service web"
+
+
+def test_the_other_history_plays_from_the_step_that_the_field_decides():
+    """The steps of one instant have no time between them at which the histories could part."""
+
+    def relabel(lab):
+        lab.kubectl(f"label pod {lab.list('pods', 'default')[0].metadata.name} app=debug --overwrite", echo=False)
+
+    story = Story(played(CREATE, "expose deployment web --port=80", "10s", relabel, "5s"))
+    places = enumerate(story.fields)
+    step, target = next((at, one["target"]) for at, some in places for one in some if "service/web" in one["target"])
+    other = story.alternatives.alternative(step, target.rpartition(" ")[0] + " spec.selector", "{app: debug}")
+    played_steps = other["walkthrough"]["steps"][other["walkthrough"]["first"] + 1 :]
+    assert any("EndpointSlice controller adds" in one["text"] for one in played_steps)

@@ -38,7 +38,7 @@ export interface Alternative {
   target: string;
   value: string;
   error?: string;
-  /** The other history. Its `first` step is the last one that both have in common. */
+  /** The other history. Its `first` step is the last common one, or the one before the field decides. */
   walkthrough?: Walkthrough;
   bars?: [original: ChapterBar, other: ChapterBar];
   /** The time at which the histories part, on the scale of the bars. It is null if their steps are the same. */

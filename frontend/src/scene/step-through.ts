@@ -166,6 +166,8 @@ export class StepThrough {
     if (JSON.stringify(walkthrough) === JSON.stringify(this.original)) return;
     this.original = walkthrough;
     this.isAnswered = false;
+    // Questions hide What if…?, which the lesson now tells the learner to use.
+    if (walkthrough?.offer) this.asks.checked = false;
     this.histories.reset(walkthrough);
     this.present(walkthrough, walkthrough?.first ?? 0);
     if (!this.steps.length) this.shrink();
