@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 from dataclasses import field as dataclass_field
+from itertools import pairwise
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
 from k8slab.base.i18n import N_, _, ngettext
@@ -27,7 +28,7 @@ _REPLICATED = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet
 _STARTING = ("ContainerCreating", "PodInitializing")
 _ENDPOINT_STEPS = ("add-endpoint", "remove-endpoint")
 #: The topics of the facts that matter as much as the time of a result.
-_MAIN = ("ready", "endpoints", "restarts")
+_MAIN = ("outage", "ready", "endpoints", "restarts")
 #: The topics of the facts that describe the steps, and not their result.
 _MINOR = ("node", "last", "steps")
 
@@ -191,6 +192,9 @@ class _Story:
 
     def facts(self) -> Iterator[tuple[str, str]]:
         """Yield what may tell two stories apart, the most telling first, each with its topic."""
+        if (outage := self._outage()) is not None:
+            text = _("no ready endpoint for {time}").format(time=_time_name(outage))
+            yield "outage", text if outage else _("always a ready endpoint")
         if len(self._replicated) == 1:
             versions = self._replicated[0].existing
             ready = [field(one, "status.readyReplicas", 0) for one in versions]
@@ -210,6 +214,17 @@ class _Story:
         if len(nodes := [one.details["node"] for one in steps if one.what == "bind"]) == 1:
             yield "node", _("the Pod is on {node}").format(node=nodes[0])
 
+    def _outage(self) -> int | None:
+        """Return how long the story's only EndpointSlice had no ready endpoint, if it has one at both ends."""
+        slices = [one for subject, one in self._versions.items() if subject[0] == "EndpointSlice"]
+        counts = [(one, _ready_endpoints([one.initial]), _ready_endpoints([one.last])) for one in slices]
+        named = {one.details.get("service") for group in self._found.groups for one in group}
+        own = [one for one, first, last in counts if first and last and _service_of(one.last) in named]
+        if len(own) != 1:
+            return None
+        periods = pairwise(own[0].written)
+        return sum(end - start for (start, obj), (end, _next) in periods if not _ready_endpoints([obj]))
+
     def _endpoints(self) -> int | None:
         """Return the number of ready endpoints at the end, if the story is about one Service."""
         steps = [one for group in self._found.groups for one in group]
@@ -219,11 +234,7 @@ class _Story:
             return None
         ((namespace, name),) = services
         slices = self._cluster.snapshot(revision=self._last).list("endpointslices", namespace)
-        own = [one for one in slices if field(one, "metadata.labels", {}).get("kubernetes.io/service-name") == name]
-        # A Service with two IP families has an endpoint for each Pod in two slices.
-        endpoints = [each for one in own for _path, each in matches(one, "endpoints[]")]
-        ready = [one for one in endpoints if field(one, "conditions.ready", True)]
-        return len({field(one, "targetRef.name") or field(one, "addresses[0]") for one in ready})
+        return _ready_endpoints([one for one in slices if _service_of(one) == name])
 
     def _workload(self, subject: Subject) -> Subject:
         """Return the object whose status sums up that of a Pod or a ReplicaSet, or else the object itself."""
@@ -269,6 +280,17 @@ class _Story:
                 yield _("the claim is not bound")
             else:
                 yield _("the {kind} is not in its desired state").format(kind=obj.kind)
+
+
+def _service_of(endpoint_slice: Any) -> Any:
+    return field(endpoint_slice, "metadata.labels", {}).get("kubernetes.io/service-name")
+
+
+def _ready_endpoints(slices: list[Any]) -> int:
+    """Count the ready endpoints. A Service with two IP families has one for each Pod in two slices."""
+    endpoints = [each for one in slices for _path, each in matches(one, "endpoints[]")]
+    ready = [one for one in endpoints if field(one, "conditions.ready", True)]
+    return len({field(one, "targetRef.name") or field(one, "addresses[0]") for one in ready})
 
 
 def _has_failed(obj: Any) -> bool:

@@ -39,3 +39,15 @@ def test_equal_results_get_the_fact_that_differs():
     lab = played(CREATE, "20s", "set image deployment/web nginx=nginx:typo", "20s")
     found, _histories = compared(lab, "spec.strategy.rollingUpdate.maxUnavailable", 2)
     assert [bar.result.partition("; ")[2] for bar in found.bars] == ["3 replicas ready", "1 replica ready"]
+
+
+def test_results_say_how_long_a_service_had_no_endpoint():
+    """A Pod on a failed node leaves the Service with NotReady, and is replaced 300 seconds later."""
+
+    def fail(lab):
+        lab.fail_node(lab.list("pods", "default")[0].spec.nodeName)
+
+    lab = played(CREATE.replace("=3", "=1"), "expose deployment web --port=80", "10s", fail, "7m")
+    found, _histories = compared(lab, "spec.replicas", 2)
+    facts = [bar.result.partition("; ")[2] for bar in found.bars]
+    assert facts == ["no ready endpoint for 5 minutes", "always a ready endpoint"]
