@@ -84,6 +84,7 @@ def test_shift_enter_after_an_answer_runs_the_next_cell(notebook):
     page.locator(".k8slab-question .choice").nth(0).click()
     assert page.locator("[data-k8slab-kept]", has_text="How many?").is_hidden()
     page.keyboard.press("ArrowDown")
+    page.keyboard.press("Space")
     page.locator(".k8slab-question .choice.chosen", has_text="two").wait_for()
     press_shift_enter(notebook, 4)
     assert page.locator(".k8slab-question .choice.chosen").count() == 1
