@@ -17,10 +17,11 @@ from k8slab.course.records.results import Records
 from k8slab.course.structure.tracks import Practice, Track
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.result_box import block, code_block, result_box
+from k8slab.explain.views.theme import colour
 
 _BUTTON = (
     "display:inline-block;padding:.55em 1.2em;border-radius:6px;font-weight:600;text-decoration:none;"
-    "color:#fff;background:#326ce5"
+    f"color:{colour('card', 'light')};background:{colour('accent', 'light')}"
 )
 
 

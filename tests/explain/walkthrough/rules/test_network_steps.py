@@ -59,7 +59,7 @@ ENDINGS = {
     "ingress/no-controller": (lambda: ingress("nginx"), ["delete ingress web"]),
     "localhost/port-taken": (lambda: on_desktop(port=6443), ["delete service web"]),
     "service-lb/provisioning": (lambda: cloud(service(None, type="LoadBalancer")), [60]),
-    "cluster-autoscaler/at-maximum": (lambda: two_large_pods(1), ["scale deployment web --replicas=1", 10]),
+    "cluster-autoscaler/at-maximum": (lambda: two_large_pods("0:1:pool"), ["scale deployment web --replicas=1", 10]),
 }
 
 
