@@ -10,7 +10,7 @@ trigger:
   times: 4
 - says: the outage continues
   probe: the_outage_continues
-- says: collapses with 2 seconds, and survives with 5
+- says: collapses with a timeout of 2 seconds, and survives with 5
   probe: the_tipping_point_is_between_two_and_five_seconds
 diagnose:
 - says: The kubelet stopped it each time
