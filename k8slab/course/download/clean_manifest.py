@@ -10,10 +10,10 @@ from typing import Any
 from k8slab.course.checks.answers import field
 from k8slab.kube.api.codec import from_dict, to_dict
 from k8slab.kube.rules.defaults import set_defaults
+from k8slab.programs.kubectl import lastapplied
 
 Manifest = dict[str, Any]
 
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 #: The prefixes of the labels and annotations that kubectl and the control plane add.
 _ADDED_KEYS = (
     "kubectl.kubernetes.io/last-applied",
@@ -47,7 +47,7 @@ def clean_manifest(stored: Any) -> Manifest:
     data = json.loads(json.dumps(to_dict(stored)))
     applied = {}
     with suppress(ValueError, RecursionError):
-        applied = json.loads(field(data, "metadata", "annotations", _LAST_APPLIED) or "{}")
+        applied = json.loads(field(data, "metadata", "annotations", lastapplied.ANNOTATION) or "{}")
     metadata = {key: data["metadata"].get(key) for key in ("name", "namespace", "labels", "annotations")}
     manifest = {"apiVersion": data["apiVersion"], "kind": data["kind"], "metadata": metadata}
     manifest |= {key: value for key, value in data.items() if key not in (*manifest, "status")}

@@ -19,11 +19,11 @@ from k8slab.engine.cluster.controlplane.setup_flags import as_text
 from k8slab.explain.what_if.change import Change, WhatIfError
 from k8slab.explain.what_if.setup import Setup, rewritten, setup_of
 from k8slab.kube.api import documents
+from k8slab.programs.kubectl import lastapplied
 from k8slab.programs.runtime.container_arguments import FLAG
 
 NODES = "nodes"
 NAMES = (*options.PARSERS, NODES)
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _LIMITS = re.compile(r"(\d{1,9}):(\d{1,9}):(.+)")
 _ARGUMENTS = re.compile(r"/containers/\d+/(args|command)(/(-|\d+))?$")
 
@@ -95,9 +95,9 @@ class _Edit:
 
     def _set(self, holder: dict[str, Any]) -> None:
         """Set the flag in a container, in an operation of a JSON patch, or in kubectl's last applied configuration."""
-        if isinstance(holder.get(_LAST_APPLIED), str):
+        if isinstance(holder.get(lastapplied.ANNOTATION), str):
             has_effect = self.has_effect
-            holder[_LAST_APPLIED] = self.of_body(holder[_LAST_APPLIED]) + "\n"
+            holder[lastapplied.ANNOTATION] = self.of_body(holder[lastapplied.ANNOTATION]) + "\n"
             self.has_effect = has_effect
         place = _ARGUMENTS.search(str(holder.get("path", ""))) if holder.get("op") in ("add", "replace") else None
         if place and place[2] and self._is_own(word := str(holder.get("value"))):

@@ -13,11 +13,12 @@ from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import APPLY_PATCH, MERGE_PATCH, Options, Request
 from k8slab.kube.apiserver.verbs.patch import apply, read_patch
 from k8slab.kube.rules.patch import merge_diff
+from k8slab.programs.kubectl import lastapplied
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
 
-LAST_APPLIED = ("metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration")
+LAST_APPLIED = ("metadata", "annotations", lastapplied.ANNOTATION)
 _REPLICAS = ("spec", "replicas")
 
 
