@@ -12,6 +12,11 @@ import { ORIGINAL } from "./steps";
 /** The class of a notebook whose cells are folded. */
 const FOLDED = "k8slab-folded";
 
+/** Tell whether a cell shows its Python as code. The notebook's setting is the default for its cells. */
+function teachesPython(cell: Cell, panel: NotebookPanel): boolean {
+  return Boolean(cell.model.getMetadata("k8slab")?.python ?? courseMetadata(panel).python);
+}
+
 export class PlainCells {
   private readonly updates = new Map<Cell, () => void>();
   private isFolded = false;
@@ -27,10 +32,9 @@ export class PlainCells {
     const forks = [...sources.matchAll(/^(\w+) = lab\.fork\(/gm)].map((found) => found[1]);
     forEachCodeCell(panel.content, async (cell) => {
       const source = released.length ? released.find((one) => one?.id === cell.model.id)?.source : sourceOf(cell);
-      // A lesson that asks for Python shows its own as an example.
       const given = String(source ?? "")
         .split("\n")
-        .filter((line) => !courseMetadata(panel).python || line.startsWith("%%"));
+        .filter((line) => !teachesPython(cell, panel) || line.startsWith("%%"));
       await cell.ready;
       if (cell.isDisposed) return;
       const updateField = addAnswerField(cell, () => submit(cell));
