@@ -52,18 +52,24 @@ def with_python_kernel(path):
     path.write_text(json.dumps(lesson), encoding="utf-8")
 
 
+def answers(name):
+    """Return the solved source of each code cell of a lesson, by the cell's ID."""
+    entry = COURSE.entry(name)
+    tasks = load_tasks(entry.support)
+    code = [cell for cell in load(entry.path)["cells"] if cell["cell_type"] == "code"]
+    found = {cell["id"]: solved(source(cell), tasks) for cell in code}
+    if (solution := entry.support / "solution.py").is_file():
+        found["challenge"] = solution.read_text(encoding="utf-8")
+    elif solutions := [cell for cell in code if "instructor" in tags(cell)]:
+        # A challenge that starts from a faulty manifest has its solution in an instructor's cell.
+        found["challenge"] = source(solutions[0])
+    return found
+
+
 class GuidedLearner:
     def __init__(self, page, name, look=lambda _name: None):
         self.page, self.look, self.bar = page, look, page.locator(".k8slab-guide")
-        entry = COURSE.entry(name)
-        tasks = load_tasks(entry.support)
-        code = [cell for cell in load(entry.path)["cells"] if cell["cell_type"] == "code"]
-        self.answers = {cell["id"]: solved(source(cell), tasks) for cell in code}
-        if (solution := entry.support / "solution.py").is_file():
-            self.answers["challenge"] = solution.read_text(encoding="utf-8")
-        elif solutions := [cell for cell in code if "instructor" in tags(cell)]:
-            # A challenge that starts from a faulty manifest has its solution in an instructor's cell.
-            self.answers["challenge"] = source(solutions[0])
+        self.answers = answers(name)
 
     def buttons(self):
         """Wait until the step's cells have run, and return its actions."""

@@ -1,13 +1,14 @@
 """A learner who has only a keyboard, and hears what the page's live regions announce."""
 
+import json
 import re
 
-from tests.browser.terminal import PATIENCE
+from tests.browser.webdriver import wait_for
 
 TASK, TERMINAL, BOARD = "Control+Shift+1", "Control+Shift+2", "Control+Shift+3"
 
 #: Collects the text that is added to a displayed live region. As for a screen reader, a new region's text is silent.
-_LISTEN = """() => {
+_LISTEN = """(() => {
   window.heard = [];
   new MutationObserver(changes => {
     for (const { target, addedNodes, type } of changes) {
@@ -18,29 +19,67 @@ _LISTEN = """() => {
       if (texts.join("").trim()) heard.push(texts.join(" ").replace(/\\s+/g, " ").trim());
     }
   }).observe(document.body, { childList: true, characterData: true, subtree: true });
-}"""
+})()"""
 _NAME = "({ ariaLabel, labels, innerText }) => (ariaLabel || labels?.[0]?.innerText || innerText || '').trim()"
+_DESCRIPTION = """one => one.getAttribute("aria-describedby")?.split(" ").map(id => document.getElementById(id)
+  ?.textContent).join(" ") ?? one.getAttribute("aria-description") ?? one.title"""
+_SCREEN = ".k8slab-terminal-pane:not([hidden]) .xterm-rows"
 
 
 class KeyboardLearner:
+    """Drives a Playwright page or a `Firefox`. It uses only what both have: `evaluate` and `keyboard`."""
+
     def __init__(self, page):
         self.page, self.keyboard = page, page.keyboard
-        self.focused = page.locator(":focus")
         self._position = 0
         page.evaluate(_LISTEN)
 
+    def read(self, expression):
+        """Return the value of a JavaScript expression."""
+        return json.loads(self.page.evaluate(f"JSON.stringify(({expression}) ?? null)"))
+
+    @property
+    def focused(self):
+        """Playwright's locator of the focused element. The journeys use `has_focus`, which works in Firefox too."""
+        return self.page.locator(":focus")
+
     @property
     def heard(self):
-        return self.page.evaluate("heard")
+        return self.read("heard")
 
     @property
     def name(self):
         """The name of the element that has the focus."""
-        return self.page.evaluate(f"({_NAME})(document.activeElement)")
+        return self.read(f"({_NAME})(document.activeElement)")
+
+    def wait_until(self, expression):
+        wait_for(lambda: self.read(f"!!({expression})"), expression)
+
+    def sees(self, selector, pattern=""):
+        """Wait for a displayed element whose text matches a regular expression."""
+        shown = f"[...document.querySelectorAll({json.dumps(selector)})].filter(one => one.checkVisibility())"
+        texts = f"{shown}.map(one => (one.innerText ?? one.textContent).replaceAll('\\xa0', ' '))"
+        wait_for(lambda: any(re.search(pattern, text) for text in self.read(texts)), f"{pattern!r} in {selector}")
+
+    def sees_in_terminal(self, pattern=r"[#$]\s*\Z"):
+        """Wait until the terminal's screen matches a regular expression, by default that of a prompt."""
+        self.sees(_SCREEN, pattern)
+
+    def has_focus(self, selector):
+        """Wait until the focused element matches a CSS selector."""
+        self.wait_until(f"document.activeElement.matches({json.dumps(selector)})")
+
+    def has_description(self, text):
+        """Wait until the description of the focused element contains a text."""
+        self.wait_until(f"({_DESCRIPTION})(document.activeElement).includes({json.dumps(text)})")
 
     def press(self, *keys):
         for key in keys:
             self.keyboard.press(key)
+
+    def insert(self, text):
+        """Insert a text at once, because an editor would indent the lines of a typed one."""
+        assert self.read(f"document.execCommand('insertText', false, {json.dumps(text)})")
 
     def tab_to(self, pattern, key="Tab", limit=12):
         """Press Tab until the focused element's name matches a regular expression."""
@@ -56,10 +95,13 @@ class KeyboardLearner:
 
     def hears(self, pattern):
         """Wait for an announcement that matches a regular expression, after the one that matched last."""
-        for _ in range(PATIENCE // 100):
-            for position, text in enumerate(self.heard[self._position :], self._position + 1):
-                if re.search(pattern, text):
-                    self._position = position
-                    return text
-            self.page.wait_for_timeout(100)
-        raise AssertionError(f"{pattern!r} was not announced: {self.heard[self._position :]}")
+
+        def find():
+            later = enumerate(self.heard[self._position :], self._position + 1)
+            return next(((position, text) for position, text in later if re.search(pattern, text)), None)
+
+        try:
+            self._position, text = wait_for(find, "an announcement")
+        except AssertionError:
+            raise AssertionError(f"{pattern!r} was not announced: {self.heard[self._position :]}") from None
+        return text

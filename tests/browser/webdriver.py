@@ -8,7 +8,19 @@ import time
 #: Seconds to wait for a condition. Only a failing test waits this long.
 PATIENCE = 180
 #: WebDriver's codes of keys without a character.
-KEYS = {"\n": "\ue006"}
+KEYS = {
+    "\n": "\ue006",
+    "Enter": "\ue006",
+    "Backspace": "\ue003",
+    "Tab": "\ue004",
+    "Shift": "\ue008",
+    "Control": "\ue009",
+    "Escape": "\ue00c",
+    "Space": " ",
+    "End": "\ue010",
+    "ArrowUp": "\ue013",
+    "ArrowDown": "\ue015",
+}
 
 
 def wait_for(condition, what):
@@ -44,6 +56,17 @@ class Browser:
         """Click a point of the window. Button 1 is the middle one."""
         presses = [{"type": way, "button": button} for way in ("pointerDown", "pointerUp")]
         self._perform("pointer", [{"type": "pointerMove", "x": round(x), "y": round(y)}, *presses])
+
+    @property
+    def keyboard(self):
+        """The object with `press` and `type`, under the name that it has in a Playwright page."""
+        return self
+
+    def press(self, chord):
+        """Press a key with its modifiers, such as ``Shift+Tab``."""
+        keys = [KEYS.get(key, key) for key in chord.split("+")]
+        down = [{"type": "keyDown", "value": key} for key in keys]
+        self._perform("key", [*down, *({"type": "keyUp", "value": key} for key in reversed(keys))])
 
     def type(self, text):
         self._perform(
