@@ -7,6 +7,7 @@ Each journey starts in an open page, and runs in Chromium, in Firefox and in the
 from __future__ import annotations
 
 import json
+import re
 
 from k8slab.course import Incident
 from tests.browser.guide import answers
@@ -197,16 +198,29 @@ def do_exercise(learner: KeyboardLearner) -> None:
 
 def do_incident(learner: KeyboardLearner) -> None:
     learner.sees_in_terminal()
+    assert "desired" not in learner.read("document.body.innerText"), "the board gives the cause away"
+    learner.press(BOARD)
+    learner.sees(".k8slab-view", "nodes Ready")
     for button, answer in (("Check", "Not correct yet"), ("Hint", "Hint 1")):
         learner.press(TASK)
         learner.activate(button)
         learner.hears(answer)
     learner.press(TERMINAL)
-    learner.keyboard.type(f"{Incident(**INCIDENT).task.solution}\necho typed-$((6*7))\n")
+    incident = Incident(**INCIDENT)
+    learner.keyboard.type(f"{incident.task.solution}\necho typed-$((6*7))\n")
     learner.sees_in_terminal(r"(?m)^typed-42\s*$")
     learner.activate(_ONE_MINUTE, "Shift+Tab")
     learner.sees(".k8slab-practice", "100 %")
     learner.press(TASK)
     learner.activate("Check")
     learner.hears("^Correct: 6 of 6 points")
+    learner.has_focus(".k8slab-practice-question input")
+    learner.press("Enter")
+    learner.hears("^Choose an answer first")
+    cause = incident._plan.faults[0].kind.title
+    learner.press("ArrowDown")
+    learner.tab_to(re.escape(cause), "ArrowDown", limit=4)
+    learner.activate("Submit answer", limit=1)
+    learner.hears(f"^✓ Correct Cause: {re.escape(cause)}")
+    learner.has_focus(".k8slab-practice button.is-primary")
     assert [text for text in learner.heard if text.startswith("Saved at")] == []

@@ -81,7 +81,7 @@ def share_between_tabs(first, url, shot):
 
 
 def solve_incident(page, seed, level, restart, shot):
-    """Fail a check, take a hint, repair, lose the kernel, pass the check and read the post-mortem."""
+    """Fail a check, take a hint, repair, lose the kernel, pass the check, answer wrongly and read the post-mortem."""
     practice = Practice(page)
     practice.shows("of requests succeed")
     practice.press("Check")
@@ -95,7 +95,8 @@ def solve_incident(page, seed, level, restart, shot):
     ), "Check has scrolled out of view"
     shot(page, "incident")
     assert practice.problems() == []
-    practice.type(Incident(seed=seed, level=level).task.solution)
+    incident = Incident(seed=seed, level=level)
+    practice.type(incident.task.solution)
     practice.wait_until_saved()
     restart()
     practice.shows("Hint 1")
@@ -104,11 +105,21 @@ def solve_incident(page, seed, level, restart, shot):
     practice.shows("100 %")
     practice.press("Check")
     expect(practice.panel.locator(".k8slab-feedback")).to_have_attribute("data-passed", "true")
+    cause = incident._plan.faults[0].kind.title
+    practice.panel.locator(".k8slab-practice-question label").filter(has_not_text=cause).first.click()
+    shot(page, "question")
+    assert practice.problems() == []
+    practice.press("Submit answer")
+    practice.shows("Not quite")
+    shot(page, "verdict")
     practice.press("Post-mortem")
     expect(practice.terminal.root).to_be_hidden()
     shot(page, "post-mortem")
     practice.press("← Back to the cluster")
     expect(practice.terminal.root).to_be_visible()
+    practice.wait_until_saved()
+    restart()
+    practice.shows("Not quite")
 
 
 def sit_exam(page, kind, seed, restart, shot):

@@ -73,6 +73,7 @@ class Fault(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     consequence: str = ""
     images: str = ""
     traffic: tuple[str, ...] = ()
+    wrong_causes: tuple[str, ...] = ()
 
 
 class Distraction(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -81,6 +82,19 @@ class Distraction(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     name: str
     cause: str
     explanation: str
+
+
+class ChoiceRules(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """The rules for the wrong choices in the question about the cause. ``choices.yaml`` describes the fields."""
+
+    groups: dict[str, frozenset[str]]
+    also_describes: dict[str, frozenset[str]]
+
+
+@cache
+def choice_rules() -> ChoiceRules:
+    """Return the rules for the wrong choices in the question about the cause."""
+    return msgspec.convert(_bundled("choices.yaml"), ChoiceRules)
 
 
 @cache
@@ -165,6 +179,8 @@ def problem_of(entry: Any, names: list[str]) -> str:
         return f"`inject` must have the form `[{form}]`"
     if fault.traffic and not _is_traffic(*fault.traffic):
         return '`traffic` must have the form `[SCHEDULE, TIMEOUT, RETRIES]`, such as `["0s=5,30s=20,1m=5", 2s, "0"]`'
+    if fault.title in fault.wrong_causes:
+        return "`wrong_causes` must not contain the `title`, which is the correct choice"
     choices = (
         ("area", [fault.area], AREAS),
         ("component", fault.components, COMPONENTS),

@@ -1,4 +1,4 @@
-"""`Incident`: a failing cluster with its alert, hints, check and post-mortem."""
+"""`Incident`: a failing cluster with its alert, hints, check, question and post-mortem."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from k8slab.course.checks.task import Task
 from k8slab.course.incidents import checks, users
 from k8slab.course.incidents.catalogue import IncidentError, all_faults
 from k8slab.course.incidents.plan import alert, incident_values, linked_draw, plan
+from k8slab.course.incidents.question import CauseQuestion, FeedbackWithQuestions, cause_questions
 from k8slab.course.incidents.record import Record, cell_id
 from k8slab.course.incidents.scenario import SOURCE
 from k8slab.course.lessons import help_log
@@ -149,6 +150,8 @@ class Incident:
             help_log.limit_diagnosis(self.lab, self.assessment)
         self.lab._help = self.lab._help.counted(self._note_diagnosis)
         self._is_solved = False
+        # A verdict reveals the cause, which an instructor forbids by turning the post-mortem off.
+        self._questions = cause_questions(found, self.seed) if self.allows("postmortem") else []
         self._hint_count = 0
         self._diagnoses: dict[str, int] = {}  # the number of hints before the first diagnosis of each object
         self._is_refused = False  # whether the last ``restore`` failed
@@ -192,16 +195,18 @@ class Incident:
         return cell_id(self.task.own)
 
     def dumps(self) -> str:
-        """Serialize the incident's faults and hint usage to a string that ``restore`` accepts.
+        """Serialize the incident's faults, hint usage and answers to a string that ``restore`` accepts.
 
         The text is empty after ``restore`` has failed, so that the notebook keeps the cell that the learner can fix.
         """
         diagnoses = tuple((before, target) for target, before in self._diagnoses.items())
         draw = None if self.assessment else self._plan.draw
-        return "" if self._is_refused else Record(draw, self._hint_count, diagnoses or msgspec.UNSET).dumps()
+        answers = tuple(question._answer for question in self._questions)
+        record = Record(draw, self._hint_count, diagnoses or msgspec.UNSET, answers if any(answers) else msgspec.UNSET)
+        return "" if self._is_refused else record.dumps()
 
     def restore(self, text: str) -> None:
-        """Restore the incident's faults and hint usage from the string that ``dumps`` returned.
+        """Restore the incident's faults, hint usage and answers from the string that ``dumps`` returned.
 
         If the faults differ, ``lab`` is a new cluster.
 
@@ -218,6 +223,9 @@ class Incident:
         self._hint_count = max(self._hint_count, min(record.hints, len(self._hints())))
         for before, target in record.diagnoses or ():
             self._diagnoses.setdefault(target, before)
+        if record.draw in (None, self._plan.draw):
+            for question, answer in zip(self._questions, record.answers or (), strict=False):
+                question._answer = question._answer or answer
         self._log_help()
 
     def _log_help(self) -> None:
@@ -288,7 +296,8 @@ class Incident:
     def check(self) -> Feedback:
         """Check the learner's repair on a copy of the lab, and return the feedback.
 
-        Requests must succeed, also after Pods are replaced, and no data may be lost.
+        Requests must succeed, also after Pods are replaced, and no data may be lost. If the checks pass, a notebook
+        displays the ``question`` about the cause below the feedback.
         """
         with self.lab.lock:
             journal = Journal.loads(self.lab.cluster.dump_journal())
@@ -296,7 +305,27 @@ class Incident:
         feedback = Feedback([one.run(case) for one in CHECKS], {}, "")
         self._is_solved |= feedback.passed
         self._note(feedback.passed)
-        return feedback
+        unanswered = self._unanswered()
+        return FeedbackWithQuestions(feedback.verdicts, unanswered) if feedback.passed and unanswered else feedback
+
+    def question(self) -> CauseQuestion | None:
+        """Return the next question about the cause, or None if all are answered. Each fault has one question.
+
+        A question has a ``text`` and ``choices``. Its ``answer(number)`` takes the number of a choice, from 1, and
+        returns a verdict with the attribute ``correct``. The first answer is final, and does not affect the score.
+
+        Raises:
+            IncidentError: No ``check`` has passed yet, or the instructor has turned the post-mortem off.
+        """
+        if not self.allows("postmortem"):
+            raise IncidentError(_("your instructor has turned the post-mortem off for this exercise"))
+        unanswered = self._unanswered()
+        if unanswered and not self._is_solved:
+            raise IncidentError(_("the question about the cause comes after your fix: run `check()` first"))
+        return unanswered[0] if unanswered else None
+
+    def _unanswered(self) -> list[CauseQuestion]:
+        return [question for question in self._questions if question._answer is None]
 
     def _note(self, is_solved: bool) -> None:
         """Record the incident in the learner's history. It stays solved when its notebook is opened again."""

@@ -16,7 +16,10 @@ if TYPE_CHECKING:
 
 
 class IncidentPanel:
-    """The task pane of an incident: the alert, the live success rate, hints, the check and the post-mortem."""
+    """The task pane of an incident: the alert, the success rate, hints, the check, the question and the post-mortem.
+
+    The board stays hidden until the learner opens it, because its replica counts, statuses and events show many causes.
+    """
 
     stores_actions = False
 
@@ -51,8 +54,10 @@ class IncidentPanel:
         return " ".join(filter(None, sentences))
 
     def stored(self) -> StoredCell:
-        """Return the notebook cell that stores the incident's faults and the hints used."""
-        return StoredCell(self.incident.cell_id, self.incident.dumps(), is_initial=not self.incident.hints_shown)
+        """Return the notebook cell that stores the incident's faults, the hints used and the answers."""
+        incident = self.incident
+        has_progress = incident.hints_shown or any(question._answer for question in incident._questions)
+        return StoredCell(incident.cell_id, incident.dumps(), is_initial=not has_progress)
 
     def page(self) -> Page:
         """Return the current contents of the pane."""
@@ -72,13 +77,15 @@ class IncidentPanel:
         )
         if incident.assessment:
             about, warning = self._rules(), warning + " " + _("Your instructor sees that you read it.")
-        onward = self._onward if self._is_solved else []
+        questions = self._question_blocks()
+        is_finished = self._is_solved and not any("question" in block for block in questions)
+        onward = self._onward if is_finished else []
         buttons = [button(_("Check"), "check", primary=not self._is_solved)]
         if incident.allows("hints"):
             buttons.append(button(_("Hint"), "hint", disabled=not incident.has_hints))
         if incident.allows("postmortem"):
             confirm = "" if self._is_solved else warning
-            buttons.append(button(_("Post-mortem"), "report", primary=self._is_solved and not onward, confirm=confirm))
+            buttons.append(button(_("Post-mortem"), "report", primary=is_finished and not onward, confirm=confirm))
         hints = (
             _("**Hint {number}:** {hint}").format(number=number, hint=hint)
             for number, hint in enumerate(incident.hints_shown, 1)
@@ -89,9 +96,24 @@ class IncidentPanel:
             {"buttons": buttons + onward},
             {"markdown": translate(incident.task.text)},
             {"html": self._feedback, "reveal": True},
+            *questions,
             {"markdown": "\n\n".join(hints), "reveal": True},
         ]
-        return Page(blocks)
+        return Page(blocks, board=False)
+
+    def _question_blocks(self) -> list[Block]:
+        """Return a block for each question about a cause: its verdict, its choices if it is next, or nothing."""
+        blocks: list[Block] = []
+        is_due = self._is_solved
+        for index, question in enumerate(self.incident._questions):
+            if verdict := question.verdict:
+                blocks.append({"html": verdict._repr_html_(), "reveal": True})
+            elif is_due:
+                blocks.append({"question": {"text": question.text, "choices": question.choices, "index": index}})
+                is_due = False
+            else:
+                blocks.append({"html": ""})
+        return blocks
 
     def _link(self) -> dict[str, object] | None:
         """Return the values of the link that opens the same incident, or None if a link cannot or must not do that."""
@@ -110,6 +132,9 @@ class IncidentPanel:
             self._feedback, self._is_solved = feedback._repr_html_(), feedback.passed
         elif verb == "hint":
             self.incident.hint()
+        elif verb == "answer" and self._is_solved:
+            index, number = value
+            self.incident._questions[index].answer(number)
         elif verb == "report":
             progress(_("Writing the post-mortem…"))
             self._report = self.incident.postmortem().html

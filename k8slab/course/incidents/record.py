@@ -41,16 +41,24 @@ class Draw(msgspec.Struct, frozen=True):
             raise IncidentError(_(DAMAGED_LINK)) from None
 
 
-class Record(msgspec.Struct):
-    """The saved state of an incident: its selected faults, and the hints and diagnoses used.
+class Answer(msgspec.Struct, frozen=True, omit_defaults=True):
+    """An answer to the question about a cause. It has its verdict, because later releases may change the choices."""
 
-    Each diagnosis is the number of hints before it, and its object ("" for the cluster). An incident in assessment mode
-    stores no faults, because their names give the answer away.
+    is_correct: bool
+    wrong_choice: str = ""
+
+
+class Record(msgspec.Struct):
+    """The saved state of an incident: its selected faults, the hints and diagnoses used, and the learner's answers.
+
+    Each diagnosis is the number of hints before it, and its object ("" for the cluster). Each fault has an answer or
+    None. An incident in assessment mode stores no faults, because their names give the answer away.
     """
 
     draw: Draw | None
     hints: Annotated[int, msgspec.Meta(ge=0)] = 0
     diagnoses: tuple[tuple[int, str], ...] | msgspec.UnsetType = msgspec.UNSET
+    answers: tuple[Answer | None, ...] | msgspec.UnsetType = msgspec.UNSET
 
     def dumps(self) -> str:
         """Serialize the incident's saved state as the body of its notebook cell."""

@@ -37,7 +37,8 @@ def own(folder, learner, *options):
 def test_a_new_incident_gives_nothing_away(folder):
     main(["exercise", "new", "graded", "--incident", "1"])
     incident = Incident.of(own(folder, "first"))
-    for forbidden in (incident.hint, incident.postmortem, incident.lab.diagnose, incident.lab.fork().diagnose):
+    lab = incident.lab
+    for forbidden in (incident.hint, incident.question, incident.postmortem, lab.diagnose, lab.fork().diagnose):
         with pytest.raises(K8sLabError, match="instructor has turned"):
             forbidden()
     incident.restore(incident.dumps().replace('"hints":0', '"hints":9'))

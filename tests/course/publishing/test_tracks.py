@@ -144,6 +144,7 @@ def test_next_steps_recall_and_reviews_follow_the_track(root):
 def test_the_main_button_after_an_incident_continues_the_track(root, track, main):
     choose(root, track)
     incident = Mock(assessment=None, hints_shown=[], success_rate=lambda: 1, recent_rates=list, task=Mock(text=""))
+    incident._questions = []
     panel = IncidentPanel(incident)
 
     def primary():

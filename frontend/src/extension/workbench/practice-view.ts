@@ -8,6 +8,7 @@ import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Connection } from "../dock/connection";
 import type { Practice } from "./practice-link";
+import { type Question, questionForm } from "./practice-question";
 import { copyButton } from "./share-link";
 
 const LAST_MINUTES = 10;
@@ -36,6 +37,8 @@ export interface Block {
   /** The seconds that remain. The kernel gets the verb `tick` when they have passed. */
   timer?: number | null;
   buttons?: Button[];
+  /** The kernel gets the verb `answer`, with the question's index and the number of the choice. */
+  question?: Question;
   style?: string;
   /** The columns of a row that expands to show `blocks`. */
   summary?: string[];
@@ -62,6 +65,7 @@ export class PracticeView extends Widget {
   private readonly progress = element("p", { class: "k8slab-practice-progress", role: "status" });
   private readonly content = element("div");
   private isBusy = false;
+  private lastVerb = "";
 
   constructor(
     private readonly panel: NotebookPanel,
@@ -120,6 +124,8 @@ export class PracticeView extends Widget {
     if (block.note) node.append(element("span", {}, block.note), ...copyButton(block.link));
     if (typeof block.timer === "number") node.append(this.clock);
     for (const one of block.buttons ?? []) node.append(this.button(one));
+    const { question } = block;
+    if (question) node.append(questionForm(question, (number) => this.act("answer", [question.index, number])));
     return node;
   }
 
@@ -167,6 +173,7 @@ export class PracticeView extends Widget {
   private act(verb: string, value: unknown): void {
     if (this.isBusy) return;
     this.setBusy(true);
+    this.lastVerb = verb;
     this.connection.act(verb, value);
   }
 
@@ -180,8 +187,20 @@ export class PracticeView extends Widget {
     if (step.done !== undefined) {
       this.setBusy(false);
       this.afterAction();
+      this.focusNextStep();
     }
     this.progress.textContent = step.progress ?? step.done ?? "";
+  }
+
+  /** Give the keyboard to an open question after a check or an answer, and to the main button after the last answer. */
+  private focusNextStep(): void {
+    if (this.lastVerb !== "check" && this.lastVerb !== "answer") return;
+    const form = this.content.querySelector<HTMLElement>(".k8slab-practice-question");
+    if (form) {
+      form.querySelector("input")?.focus({ preventScroll: true });
+      // The verdict above the question scrolls into view first, and must not push the question out.
+      setTimeout(() => form.scrollIntoView({ block: "nearest" }), 150);
+    } else if (this.lastVerb === "answer") this.content.querySelector<HTMLElement>("button.is-primary")?.focus();
   }
 
   private tick(): void {
