@@ -15,6 +15,7 @@ class Practice:
     def __init__(self, page):
         page.set_viewport_size(LAPTOP)
         self.page, self.root = page, page.locator(".k8slab-workbench:visible")
+        self.header = page.locator(".k8slab-lesson-bar:visible")
         self.panel = self.root.locator(".k8slab-practice")
         self.terminal = Terminal(page, self.root)
 

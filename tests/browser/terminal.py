@@ -133,6 +133,7 @@ class Workbench:
         if not is_open:
             page.get_by_role("button", name="Open in workbench").click(timeout=PATIENCE)
         self.root = page.locator(".k8slab-workbench:visible")
+        self.header = page.locator(".k8slab-lesson-bar:visible")
         self.terminal = Terminal(page, self.root)
         self.wait_until_ready()
         assert self.root.get_by_role("region", name="Task").bounding_box()["width"] > 300
@@ -143,7 +144,7 @@ class Workbench:
         expect(self.button("Check").last).to_be_enabled(timeout=PATIENCE)
 
     def button(self, name):
-        return self.root.get_by_role("button", name=name)
+        return self.root.or_(self.header).get_by_role("button", name=name)
 
     def check(self, passed):
         """Press the last Check button, and return its feedback."""

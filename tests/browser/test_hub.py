@@ -58,7 +58,7 @@ def test_a_learner_hands_in_and_gets_feedback(chromium, hub, tmp_path):
     home.click()
     learner.locator(".k8slab-home a.is-step[href*=one-time-task]").click()
     # The exercise is unsolved, and no cell has run in this kernel.
-    learner.locator(".jp-Toolbar .k8slab-hand-in").click()
+    learner.locator(".k8slab-lesson-bar .k8slab-hand-in").click()
     receipt = learner.locator(".jp-Dialog .k8slab-receipt")
     expect(receipt).to_contain_text("Handed in: version 1")
     expect(learner.locator(".k8slab-rehearsal-status")).to_contain_text("The public checks found a problem")
@@ -169,7 +169,7 @@ def test_deadlines_and_a_late_hand_in_while_the_kernel_is_busy(chromium, hub):
 
     assign_overdue(chromium, hub)
     for choice in ("Cancel", "Hand in late"):
-        page.locator(".jp-Toolbar").get_by_role("button", name="Hand in").click()
+        page.locator(".k8slab-lesson-bar").get_by_role("button", name="Hand in").click()
         expect(dialog).to_contain_text("It loses 50% of its points")
         assert not list(hub.data.glob("submissions/*/*"))
         dialog.get_by_role("button", name=choice).click()

@@ -171,16 +171,6 @@ def test_a_find_out_question_has_a_field(visit):
     expect(page.locator(".k8slab-yaml-template", has_text="{{ .Release.Name }}").first).to_be_attached()
 
 
-def test_an_exercise_opens_in_the_workbench(visit):
-    page = visit(COURSE.entry("keep-three").place)
-    page.locator(".k8slab-workbench").get_by_text("4 of 4 nodes Ready").wait_for()
-    assert shown_parts(page) == list(JUPYTER)
-    page.get_by_role("button", name="Back to the notebook").click()
-    assert "load_ext" not in page.locator(".jp-Notebook").inner_text()
-    page.get_by_role("button", name="Show the first code cell").click()
-    assert "load_ext" in page.locator(".jp-Notebook").inner_text()
-
-
 def test_a_line_with_a_fault_shows_its_label(visit):
     lines = visit(COURSE.entry("first-cluster").place).locator(".cm-line")
     labels = ["Power off worker-2", "Power on worker-2", "On the fork: Power off worker-2"]

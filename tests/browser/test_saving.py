@@ -115,7 +115,7 @@ def test_an_exam_resets_one_task_is_written_by_one_tab_and_is_discarded_on_reque
     exam.press("Next →")
     exam.type("k create configmap in-task-two")
     wait_for_file(exam.page, path, lambda text: "in-task-two" in text)
-    exam.root.get_by_role("button", name="Start again").click()
+    exam.header.get_by_role("button", name="Start again").click()
     dialog = exam.page.locator(".jp-Dialog")
     expect(dialog).to_contain_text("Task 2 gets a new cluster")
     shot(exam.page, "exam-start-again")

@@ -85,7 +85,7 @@ def test_work_survives_a_restart_and_start_again_discards_it(chromium, server, f
     terminal.run("k get deployments", "shop +4/4")
     workbench.download(submissions / "learner.ipynb")
 
-    workbench.button("Back to the notebook").click()
+    workbench.button("Show notebook").click()
     expect(page.locator(".jp-Cell").first).to_be_visible()
     expect(page.locator("#k8slab-dock .k8slab-view")).to_be_visible()
     shot(page, "workbench-closed")

@@ -112,7 +112,7 @@ def test_an_exercise_and_an_incident_run_without_a_claim_to_save(learner, addres
     solve_quota(workbench)
     (tmp_path / "in").mkdir()
     workbench.download(tmp_path / "in/quota.ipynb")
-    expect(workbench.root).to_contain_text("Not saved")
+    expect(workbench.header).to_contain_text("Not saved")
     shot(page, "no-storage-exercise")
     assert grade(tmp_path / "in", tmp_path / "out") == [1]
     files = unzipped(export(page, page.get_by_role("button", name="Export your work").click))

@@ -136,14 +136,11 @@ def _comments(one: LessonObject) -> list[str]:
     if not one.tasks:
         text = _("From the lesson, not written by you. Your objects need it.")
     elif one.is_shared:
-        text = _("From the lesson, with your changes in: {tasks}.")
+        text = _("From the lesson, with your changes.")
     else:
-        text = _("Written by you in: {tasks}.")
+        text = _("Written by you.")
     replaced = _("The image {image} exists only in the lab, so {public} replaces it.")
-    return [
-        text.format(tasks=instructions.task_names(one.tasks)),
-        *(replaced.format(image=image, public=PUBLIC_IMAGE) for image in one.replaced),
-    ]
+    return [text, *(replaced.format(image=image, public=PUBLIC_IMAGE) for image in one.replaced)]
 
 
 def _document(comments: list[str], manifest: Manifest) -> str:

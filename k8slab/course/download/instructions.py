@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from k8slab.base.i18n import _
+from k8slab.base.i18n import _, ngettext
 from k8slab.course.download.lesson_work import CHALLENGE, PUBLIC_IMAGE, LessonWork
 
 FOLDER = "my-manifests"
@@ -88,9 +88,13 @@ def differences(works: list[LessonWork]) -> list[str]:
     return found
 
 
-def task_names(names: list[str] | tuple[str, ...]) -> str:
-    """Return a list of tasks as text."""
-    return ", ".join(_("the challenge") if name == CHALLENGE else f"`{name}`" for name in dict.fromkeys(names))
+def _counted(names: list[str]) -> str:
+    """Return a list of tasks as text, such as "2 tasks and the challenge". A lesson does not show its tasks' names."""
+    count = len(set(names) - {CHALLENGE})
+    tasks = ngettext("{count} task", "{count} tasks", count).format(count=count)
+    if CHALLENGE not in names:
+        return tasks
+    return _("{tasks} and the challenge").format(tasks=tasks) if count else _("the challenge")
 
 
 def omissions(work: LessonWork) -> list[str]:
@@ -99,10 +103,10 @@ def omissions(work: LessonWork) -> list[str]:
     if work.is_unreadable:
         found.append(_("Its notebook is missing or damaged, so nothing from it is included."))
     if work.unsolved:
-        found.append(_("Not solved yet, so not included: {tasks}.").format(tasks=task_names(work.unsolved)))
+        found.append(_("Not solved yet, so not included: {tasks}.").format(tasks=_counted(work.unsolved)))
     if work.not_repeated:
         text = _("Solved, but the saved notebook has no command or manifest for it: {tasks}.")
-        found.append(text.format(tasks=task_names(work.not_repeated)))
+        found.append(text.format(tasks=_counted(work.not_repeated)))
     if work.left_out:
         names = ", ".join(f"`{key.resource}/{key.name}`" for key in work.left_out)
         found.append(_("Left out, because they belong to the lab's cluster: {objects}.").format(objects=names))

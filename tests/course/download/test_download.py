@@ -100,8 +100,8 @@ def test_a_command_becomes_the_manifest_that_it_equals_without_the_lessons_later
             "spec": {"replicas": 2, "selector": {"matchLabels": labels}, "template": pod},
         },
     }
-    assert "# Written by you in: `create`." in files["01-demo.yaml"]
-    assert "Not solved yet, so not included: `publish`, the challenge." in files["README.md"]
+    assert "# Written by you." in files["01-demo.yaml"]
+    assert "Not solved yet, so not included: 1 task and the challenge." in files["README.md"]
 
 
 def test_the_lessons_objects_are_labelled_and_its_answers_are_left_out(root):
@@ -121,7 +121,7 @@ def test_the_lessons_objects_are_labelled_and_its_answers_are_left_out(root):
 
 def test_a_change_to_the_answer_of_a_skipped_task_is_not_called_the_learners_object(root):
     answer(root, publish="kubectl scale deployment web --replicas=7")
-    assert "# From the lesson, with your changes in: `publish`." in unpacked(root)["01-demo.yaml"]
+    assert "# From the lesson, with your changes." in unpacked(root)["01-demo.yaml"]
 
 
 REQUEST = {"verb": "create", "resource": "pods", "namespace": "default", "name": "", "body": yaml.safe_load(POD)}
@@ -151,7 +151,7 @@ def test_a_challenge_that_was_solved_in_the_terminal_is_included_and_completes_t
     ManifestDownload(root)
     assert not Records(root).read("download")
     answer(root, {"challenge": RECORDING}, challenge=CELLS["challenge"])
-    assert "# Written by you in: the challenge.\napiVersion: v1\nkind: Pod" in unpacked(root)["01-demo.yaml"]
+    assert "# Written by you.\napiVersion: v1\nkind: Pod" in unpacked(root)["01-demo.yaml"]
     assert Records(root).read("download")
 
 

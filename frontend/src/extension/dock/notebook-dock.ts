@@ -5,6 +5,7 @@ import { BoxPanel, SplitPanel, Widget } from "@lumino/widgets";
 import { PaneMarks } from "../../board/pane-marks";
 import { _ } from "../../i18n";
 import { courseMetadata } from "../notebook/notebooks";
+import { SeparatorSplitPanel } from "../notebook/separator";
 import { showShortcut } from "../notebook/shortcuts";
 import { Connection } from "./connection";
 import { WidgetSlot } from "./slot";
@@ -15,7 +16,7 @@ const INSPECTING_HEIGHT = 570;
 
 const CONTROL_KEYS: Record<string, string> = { Enter: "\r", Backspace: "\x7f" };
 
-export class NotebookDock extends SplitPanel {
+export class NotebookDock extends SeparatorSplitPanel {
   readonly connection: Connection;
   /** The board, and the tabs beside it. */
   readonly board: DockTabs;
@@ -32,7 +33,7 @@ export class NotebookDock extends SplitPanel {
   private usualSizes: number[] | null = null;
 
   constructor(notebook: NotebookPanel) {
-    super({ orientation: "vertical", spacing: 1 });
+    super("vertical", () => _("Size of the board"));
     this.connection = new Connection(notebook);
     this.board = new DockTabs(notebook, this.connection);
     this.terminal = new WidgetSlot(notebook, _("The terminal opens when the cluster has started."), () =>

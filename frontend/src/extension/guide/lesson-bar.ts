@@ -1,19 +1,18 @@
-// The bar above a lesson, which has what a learner needs of Jupyter's tabs and toolbar.
+// The header of a lesson.
 
 import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { PathExt } from "@jupyterlab/coreutils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
-import { Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
-import { button, element } from "../../terminal/dom";
-import { addressOf } from "../notebook/course-links";
+import { button } from "../../terminal/dom";
+import { HeaderBar } from "../notebook/header-bar";
 import { rootOf } from "../notebook/notebooks";
-import { menusButton, wantQuiet } from "../notebook/quiet-screen";
+import { wantQuiet } from "../notebook/quiet-screen";
 import { PHONE } from "./pinned-board";
 import { startAgainButton } from "./start-again";
 import { ORIGINAL } from "./steps";
 
-export class LessonBar extends Widget {
+export class LessonBar extends HeaderBar {
   /** Whether the learner has pressed **Show code**. */
   showsCode = false;
   private readonly code: HTMLElement;
@@ -25,26 +24,17 @@ export class LessonBar extends Widget {
     forgetStep: () => void,
     changed: () => void,
   ) {
-    super();
-    this.addClass("k8slab-lesson-bar");
+    const title = /^# (.*)/.exec(panel.context.model.cells.get(0)?.sharedModel.source ?? "")?.[1] ?? "";
+    // A track numbers its lessons differently from the notebooks.
+    super(app, panel, title.replace(/^\d+\\?\. /, ""));
     this.code = button("", () => {
       this.showsCode = !this.showsCode;
       changed();
     });
     const isReleased = Array.isArray(panel.context.model.getMetadata(ORIGINAL));
     // An author's source and the lesson in a handout have no home page.
-    const hasHome = isReleased && PathExt.basename(PathExt.dirname(panel.context.path)) === "lessons";
-    const path = PathExt.join(rootOf(panel), "start.ipynb");
-    const home = element("a", { href: addressOf(path), "data-k8slab-path": path }, _("← Home"));
-    const title = /^# (.*)/.exec(panel.context.model.cells.get(0)?.sharedModel.source ?? "")?.[1] ?? "";
-    this.node.append(
-      ...(hasHome ? [home] : []),
-      // A track numbers its lessons differently from the notebooks.
-      element("span", {}, title.replace(/^\d+\\?\. /, "")),
-      this.code,
-      ...(isReleased ? [startAgainButton(app, panel, forgetStep)] : []),
-      menusButton(app, panel),
-    );
+    if (isReleased && PathExt.basename(PathExt.dirname(panel.context.path)) === "lessons") this.linkHome(rootOf(panel));
+    this.setControls([], [this.code, ...(isReleased ? [startAgainButton(app, panel, forgetStep)] : [])]);
     PHONE.addEventListener("change", changed);
     panel.disposed.connect(() => PHONE.removeEventListener("change", changed));
   }

@@ -2,8 +2,10 @@
 
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import type { BoxLayout, Widget } from "@lumino/widgets";
+import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
+import { Separator } from "../notebook/separator";
 
 /** The pixels that the learner cannot take away from the terminal, and from the lesson. */
 const [LEAST_HEIGHT, LEAST_ABOVE] = [150, 220];
@@ -32,14 +34,33 @@ export function placeTerminalBelow(panel: NotebookPanel, dock: Dock, bar: Widget
   });
   observer.observe(outerNode);
   pane.disposed.connect(() => observer.disconnect());
+  addHandle(panel, pane);
+}
 
+/** Add the separator that changes the terminal's height. */
+function addHandle(panel: NotebookPanel, pane: Widget): void {
   const handle = pane.node.appendChild(element("div", { class: "k8slab-terminal-handle" }));
-  handle.addEventListener("pointerdown", (event) => handle.setPointerCapture(event.pointerId));
+  const separator = new Separator(handle, _("Size of the terminal"), {
+    keys: () => ["ArrowDown", "ArrowUp"],
+    measure: () => {
+      const total = panel.node.offsetHeight;
+      return { size: pane.node.offsetHeight, least: LEAST_HEIGHT, most: total - LEAST_ABOVE, total };
+    },
+    resize: (height) => {
+      pane.node.style.setProperty("--k8slab-terminal-height", `${Math.round(height)}px`);
+      pane.fit();
+    },
+  });
+  const observer = new ResizeObserver(() => separator.describe());
+  observer.observe(pane.node);
+  pane.disposed.connect(() => observer.disconnect());
+  // The pointer keeps its distance from the edge, because it may hold the handle by its grip.
+  let edge = 0;
+  handle.addEventListener("pointerdown", ({ pointerId, clientY }) => {
+    edge = pane.node.offsetHeight + clientY;
+    handle.setPointerCapture(pointerId);
+  });
   handle.addEventListener("pointermove", ({ pointerId, clientY }) => {
-    if (!handle.hasPointerCapture(pointerId)) return;
-    const { top, bottom } = panel.node.getBoundingClientRect();
-    const dragged = Math.max(LEAST_HEIGHT, bottom - Math.max(clientY, top + LEAST_ABOVE));
-    pane.node.style.setProperty("--k8slab-terminal-height", `${dragged}px`);
-    pane.fit();
+    if (handle.hasPointerCapture(pointerId)) separator.resize(edge - clientY);
   });
 }

@@ -6,12 +6,16 @@ import { _ } from "../../i18n";
 
 const cellOf = ({ content }: NotebookPanel) => content.widgets.find(({ model }) => model.id === "review");
 
+/** Tell whether a notebook has the code cell that `k8slab/course/publishing/folder.py` writes. */
+export function isReview(panel: NotebookPanel): boolean {
+  const known = /^%load_ext k8slab\nfrom k8slab\.course import (Review|Placement|ManifestDownload)\n\n\1\(\)$/;
+  return known.test(cellOf(panel)?.model.sharedModel.source ?? "");
+}
+
 async function run(panel: NotebookPanel): Promise<void> {
   const cell = cellOf(panel);
-  // Any notebook can have such a name, so only the code that `k8slab/course/publishing/folder.py` writes runs without a click.
-  const known = /^%load_ext k8slab\nfrom k8slab\.course import (Review|Placement|ManifestDownload)\n\n\1\(\)$/;
-  const isKnown = cell instanceof CodeCell && known.test(cell.model.sharedModel.source);
-  if (!isKnown) return;
+  // Any notebook can have such a name, so only the known code runs without a click.
+  if (!(cell instanceof CodeCell && isReview(panel))) return;
   cell.addClass("k8slab-review-cell");
   const isDownload = panel.context.path.endsWith("my-manifests.ipynb");
   cell.node.dataset.waiting = isDownload ? _("Collecting your manifests…") : _("Preparing the cluster…");

@@ -2,7 +2,6 @@
 
 import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
-import { Widget } from "@lumino/widgets";
 import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
@@ -13,9 +12,8 @@ import { reportSteps } from "./steps";
 import css from "./style.css";
 import { LocalTimeElement } from "./time";
 
-/** Add the Hand in button to the toolbar, and below the text that says how to submit. */
+/** Add the Hand in button below the text that says how to submit. */
 async function offerHandIn(panel: NotebookPanel): Promise<void> {
-  panel.toolbar.insertItem(0, "k8slab-hand-in", new Widget({ node: element("div", {}, ...handInButton(panel)) }));
   const text = panel.content.widgets.find(
     ({ model }) => model.type === "markdown" && model.getMetadata("tags")?.includes("submission"),
   );

@@ -1,4 +1,4 @@
-// Hides Jupyter's menus, tabs, toolbar, side bars and status bar while only guided lessons or the home page are in view.
+// Hides Jupyter's menus, tabs, toolbar, side bars and status bar while only the course's own views are in view.
 
 import type { JupyterFrontEnd } from "@jupyterlab/application";
 import { MessageLoop } from "@lumino/messaging";
@@ -45,7 +45,11 @@ function update({ shell, restored }: JupyterFrontEnd): void {
   const visible = [...shell.widgets("main")].filter((one) => one.isVisible);
   const isQuiet = !showsMenus() && visible.length > 0 && visible.every((one) => wishes.get(one));
   const label = showsMenus() ? _("Hide Jupyter's menus") : _("Show Jupyter's menus");
-  for (const toggle of toggles.values()) if (toggle.textContent !== label) toggle.textContent = label;
+  for (const [tab, toggle] of toggles) {
+    if (toggle.textContent !== label) toggle.textContent = label;
+    // The button would do nothing in a tab that always has the menus.
+    toggle.hidden = wishes.get(tab) === false;
+  }
   if (isQuiet === shell.hasClass(QUIET)) return;
   shell.toggleClass(QUIET, isQuiet);
   refit(shell);

@@ -6,7 +6,7 @@ import { _, language } from "../../i18n";
 import { courseMetadata, forEachNotebook, isHome } from "./notebooks";
 
 /** Return a course notebook's title, without the word "Exercise", which would fill a narrow tab. */
-function titleOf(notebook: NotebookPanel): string | undefined {
+export function titleOf(notebook: NotebookPanel): string | undefined {
   const { lesson, exercise, review, title, language: edition = "en" } = courseMetadata(notebook);
   if (isHome(notebook)) return edition === language() ? _("Home") : `${_("Home")} (${edition})`;
   const heading = /^# +(?:Exercise: +)?(.+)/.exec(notebook.model?.cells.get(0)?.sharedModel.source ?? "")?.[1];

@@ -10,22 +10,33 @@ import { button, element } from "../../terminal/dom";
 import { languageOf } from "../notebook/cell-language";
 import { extensionsFor } from "../notebook/highlighting";
 import { ASSIGNMENT, type Part, sourceOf } from "./cells";
+import { EditorPane } from "./editor-pane";
 
 /** The argument by which an exercise gives each learner different values. */
 const LOGIN = /\blearner="([^"\\\n]*)"/;
+/** The code that needs the editor pane: a function, a class, or any six lines. */
+const PROGRAM = /^(def|class) |(.*\n){5}./m;
 
 export class TaskPane extends Panel {
+  /** The editors of the answers that need more room than this pane has. */
+  readonly editors = new EditorPane();
+  /** The functions that select each such answer's tab. */
+  private readonly tabs = new Map<Cell, () => void>();
   /** The text with which each answer cell last ran without an error. */
   private readonly lastRun = new Map<Cell, string>();
   private readonly controls: HTMLButtonElement[] = [];
 
-  /** `afterRun` is called when cells have run at the learner's request, and `startAgain` when a new lab is needed. */
+  /**
+   * `afterRun` is called when cells have run at the learner's request, `startAgain` when a new lab is needed, and
+   * `goToEditor` when the learner asks for the editor pane.
+   */
   constructor(
     private readonly panel: NotebookPanel,
     private readonly parts: Part[],
     private readonly languages: IEditorLanguageRegistry,
     private readonly afterRun: () => void,
     private readonly startAgain: (change: () => void) => Promise<void>,
+    private readonly goToEditor: () => void,
   ) {
     super();
     this.addClass("k8slab-workbench-task");
@@ -60,6 +71,7 @@ export class TaskPane extends Panel {
     const source = sourceOf(cell);
     const succeeded = await NotebookActions.runCells(this.panel.content, [cell], this.panel.sessionContext);
     if (succeeded) this.lastRun.set(cell, source);
+    else this.tabs.get(cell)?.();
     return succeeded;
   }
 
@@ -74,16 +86,20 @@ export class TaskPane extends Panel {
     void renderer.renderModel(rendermime.createModel({ data: { "text/markdown": sourceOf(cell) } }));
   }
 
+  private outputOf(cell: CodeCell): Widget {
+    return new SimplifiedOutputArea({ model: cell.model.outputs, rendermime: this.panel.content.rendermime });
+  }
+
   private addOutput(cell: CodeCell): Widget {
-    const area = new SimplifiedOutputArea({ model: cell.model.outputs, rendermime: this.panel.content.rendermime });
+    const area = this.outputOf(cell);
     this.addWidget(area);
     return area;
   }
 
-  private addButton(label: string, cells: () => CodeCell[], className: string): void {
+  private runButton(label: string, cells: () => CodeCell[], className: string): HTMLElement {
     const control = button(label, () => this.run(cells(), control), { class: className });
     this.controls.push(control);
-    this.addNode(element("div", {}, control));
+    return control;
   }
 
   private addLogin(cell: CodeCell): void {
@@ -98,30 +114,58 @@ export class TaskPane extends Panel {
   }
 
   private addAnswer(cell: CodeCell): void {
-    const assignment = ASSIGNMENT.exec(sourceOf(cell));
-    if (assignment) this.addNode(answerField(cell, assignment[1], assignment[2]));
-    else {
-      const isYaml = languageOf(sourceOf(cell)) === "yaml" || /^#.*YAML/.test(sourceOf(cell));
-      const host = element("div", { class: "k8slab-workbench-answer" });
-      const config = { lineNumbers: !isYaml, lineWrap: true };
-      const editor = this.panel.content.contentFactory.editorFactory({ host, model: cell.model, config });
-      host.querySelector(".cm-content")?.setAttribute("aria-label", _("Your answer"));
-      void extensionsFor(isYaml ? "yaml" : "python", this.languages).then((found) => editor.injectExtension(found));
-      this.disposed.connect(() => editor.dispose());
-      this.addNode(host);
-      this.addButton(isYaml ? _("Apply") : _("Run"), () => [cell], "");
+    const source = sourceOf(cell);
+    const assignment = ASSIGNMENT.exec(source);
+    if (assignment) {
+      this.addNode(answerField(cell, assignment[1], assignment[2]));
+      this.addOutput(cell).addClass("k8slab-errors-only");
+      return;
     }
-    this.addOutput(cell).toggleClass("k8slab-errors-only", Boolean(assignment));
+    const isYaml = languageOf(source) === "yaml" || /^#.*YAML/.test(source);
+    const editor = this.editorOf(cell, isYaml);
+    const run = this.runButton(isYaml ? _("Apply") : _("Run"), () => [cell], "");
+    if (!isYaml && !PROGRAM.test(source)) {
+      this.addNode(editor);
+      this.addNode(element("div", {}, run));
+      this.addOutput(cell);
+      return;
+    }
+    const select = this.editors.addPage({ title: this.headingOf(cell), editor, run, output: this.outputOf(cell) });
+    this.tabs.set(cell, select);
+    const edit = button(isYaml ? _("Edit the manifest") : _("Edit the code"), () => {
+      select();
+      this.goToEditor();
+    });
+    this.addNode(element("div", {}, edit));
+  }
+
+  private editorOf(cell: CodeCell, isYaml: boolean): HTMLElement {
+    const host = element("div", { class: "k8slab-workbench-answer" });
+    const config = { lineNumbers: true, lineWrap: true };
+    const editor = this.panel.content.contentFactory.editorFactory({ host, model: cell.model, config });
+    host.querySelector(".cm-content")?.setAttribute("aria-label", _("Your answer"));
+    void extensionsFor(isYaml ? "yaml" : "python", this.languages).then((found) => editor.injectExtension(found));
+    this.disposed.connect(() => editor.dispose());
+    return host;
+  }
+
+  private partsAbove(cell: Cell): Part[] {
+    const index = this.parts.findIndex((part) => part.cell === cell);
+    return this.parts.slice(0, index);
+  }
+
+  /** Return the heading of the section that has an answer. */
+  private headingOf(answer: Cell): string {
+    const texts = this.partsAbove(answer).flatMap(({ role, cell }) => (role === "text" ? [sourceOf(cell)] : []));
+    const headings = [...texts.join("\n").matchAll(/^##+ +(.+)/gm)];
+    return headings.at(-1)?.[1].replace(/[`*\\]/g, "") ?? _("Your answer");
   }
 
   private addCheck(check: CodeCell): void {
-    const above = this.parts.slice(
-      0,
-      this.parts.findIndex(({ cell }) => cell === check),
-    );
-    const answers = above.flatMap((part) => (part.role === "answer" ? [part.cell] : []));
+    const answers = this.partsAbove(check).flatMap((part) => (part.role === "answer" ? [part.cell] : []));
     const changed = () => answers.filter((cell) => this.lastRun.get(cell) !== sourceOf(cell));
-    this.addButton(_("Check"), () => [...changed(), check], "is-primary");
+    const control = this.runButton(_("Check"), () => [...changed(), check], "is-primary");
+    this.addNode(element("div", {}, control));
     this.addOutput(check).node.setAttribute("aria-live", "polite");
   }
 

@@ -1,20 +1,23 @@
-// The plugin that opens every exercise that is solved on a lab in the workbench.
+// The plugin that gives exercises, incidents and exams their header, and opens those with a lab in the workbench.
 
 import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import type { Cell } from "@jupyterlab/cells";
 import { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { INotebookTracker, NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
-import { BoxLayout, Widget } from "@lumino/widgets";
+import { BoxLayout } from "@lumino/widgets";
 import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
 import { prefersAll } from "../../show-all";
-import { button, element } from "../../terminal/dom";
+import { button } from "../../terminal/dom";
 import { type Dock, IDock } from "../dock/dock";
 import { PHONE } from "../guide/pinned-board";
+import { isReview } from "../home/review";
 import { courseMetadata, forEachNotebook, whenMetadata } from "../notebook/notebooks";
 import { whenWritable } from "../notebook/saving";
+import { addCellButtons } from "./cell-buttons";
 import { adoptPractice, createsLab, hiddenCells, setSkipped } from "./cells";
 import { continueTrack } from "./continue-track";
+import { ExerciseBar } from "./exercise-bar";
 import { Workbench } from "./panel";
 import practiceCss from "./practice.css";
 import { type Practice, replacePractice } from "./practice-link";
@@ -22,7 +25,13 @@ import { foldSetup } from "./setup-cell";
 import css from "./workbench.css";
 
 /** Add the button that opens the workbench. It opens at once, unless the learner prefers the cells. Returns its action. */
-function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, languages: IEditorLanguageRegistry) {
+function offerWorkbench(
+  app: JupyterFrontEnd,
+  panel: NotebookPanel,
+  bar: ExerciseBar,
+  dock: Dock,
+  languages: IEditorLanguageRegistry,
+) {
   const key = () => `k8slab:workbench:${panel.context.path}`;
   const notebookParts = [panel.toolbar, panel.contentHeader, panel.content];
 
@@ -33,7 +42,7 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
       open: (practice: Practice) => void replacePractice(app, panel, practice),
       continueTrack: (home: string) => void continueTrack(app, panel, home),
     };
-    const workbench: Workbench = new Workbench(panel, dock.of(panel), languages, () => leave(workbench), exits);
+    const workbench: Workbench = new Workbench(panel, dock.of(panel), bar, languages, () => leave(workbench), exits);
     for (const part of notebookParts) part.hide();
     BoxLayout.setStretch(workbench, 1);
     (panel.layout as BoxLayout).addWidget(workbench);
@@ -48,21 +57,13 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
     dock.of(panel).board.show();
     workbench.dispose();
     for (const part of notebookParts) part.show();
+    bar.showForCells(openButton);
     dock.enable(panel);
     panel.activate();
   };
 
-  const banner = element(
-    "div",
-    { class: "k8slab-workbench-bar" },
-    button(_("Open in workbench"), open),
-    element(
-      "span",
-      { class: "k8slab-workbench-status" },
-      _("Work in a terminal beside the live board, without cells."),
-    ),
-  );
-  panel.contentHeader.addWidget(new Widget({ node: banner }));
+  const title = _("Work in a terminal beside the live board, without cells.");
+  const openButton = button(_("Open in workbench"), open, { title });
   const unskip = (_sender: unknown, { notebook, cell }: { notebook: unknown; cell: Cell }) => {
     if (notebook === panel.content) setSkipped(cell, false);
   };
@@ -73,6 +74,7 @@ function offerWorkbench(app: JupyterFrontEnd, panel: NotebookPanel, dock: Dock, 
     prefersAll() || PHONE.matches || hiddenCells(panel).some(({ model }) => model.executionCount !== null);
   const { workbench, exercise } = courseMetadata(panel);
   if (remembered ? remembered === "open" : workbench || (exercise && !usesCells)) open();
+  else bar.showForCells(openButton);
   return open;
 }
 
@@ -89,14 +91,33 @@ export const workbenchPlugin: JupyterFrontEndPlugin<void> = {
         (about) => about.exercise && !about.practice,
         () => foldSetup(panel),
       );
-      let offered: Promise<() => void> | undefined;
-      const offer = () => {
-        offered = whenWritable(app, panel).then(() => offerWorkbench(app, panel, dock, languages));
-      };
       void whenMetadata(
         panel,
-        (about) => about.practice || ((about.exercise || about.workbench) && !about.project && createsLab(panel)),
-        offer,
+        (about) => about.exercise,
+        () => addCellButtons(panel),
+      );
+      let bar: ExerciseBar | undefined;
+      const barOf = () => {
+        bar ??= new ExerciseBar(app, panel);
+        return bar;
+      };
+      const hasWorkbench = () => {
+        const { practice, exercise, workbench, project } = courseMetadata(panel);
+        return practice || ((exercise || workbench) && !project && createsLab(panel));
+      };
+      let offered: Promise<() => void> | undefined;
+      void whenMetadata(panel, hasWorkbench, () => {
+        const header = barOf();
+        offered = whenWritable(app, panel).then(() => offerWorkbench(app, panel, header, dock, languages));
+      });
+      void whenMetadata(
+        panel,
+        (about) => (about.exercise || isReview(panel)) && !hasWorkbench(),
+        async () => {
+          const header = barOf();
+          await whenWritable(app, panel);
+          header.showForCells();
+        },
       );
       NotebookActions.executed.connect((_sender, { notebook, cell }) => {
         if (notebook === panel.content && adoptPractice(panel, cell)) void offered?.then((open) => open());
