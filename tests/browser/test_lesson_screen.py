@@ -1,4 +1,4 @@
-"""The quiet screen of the home page and of a guided lesson, at a laptop's size."""
+"""The quiet screen of the home page, a guided lesson, an exercise and an incident, at a laptop's size."""
 
 import re
 
@@ -9,10 +9,13 @@ from k8slab.course.publishing.folder import prepare
 from tests.browser import geometry
 from tests.browser.experiments import type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
-from tests.browser.jupyter import PATIENCE
+from tests.browser.jupyter import PATIENCE, write_notebook
+from tests.browser.terminal import Terminal
 from tests.notebooks.lessons import COURSE, NAMES, load, source
 
 LAPTOP = {"width": 1366, "height": 768}
+#: The laptop at a zoom of 200 %.
+ZOOMED = {"width": 683, "height": 384}
 JUPYTER = ("#jp-MainMenu", "#jp-main-statusbar", ".jp-SideBar.jp-mod-left", ".lm-DockPanel-tabBar")
 FIRST_TRACKS = [name for name in NAMES if any(name in track.steps for track in COURSE.tracks[:2])]
 SOURCE = (
@@ -20,6 +23,10 @@ SOURCE = (
 )
 COUNT_PRESSES = """() => { window.presses = 0;
   for (const type of ["pointerdown", "keydown"]) window.addEventListener(type, () => presses++, true); }"""
+COLUMNS_AND_LINES = """editor => { const { font, lineHeight } = getComputedStyle(editor.querySelector(".cm-line"));
+  const pen = Object.assign(document.createElement("canvas").getContext("2d"), { font });
+  const width = editor.querySelector(".cm-content").clientWidth;
+  return [width / pen.measureText("0").width, editor.clientHeight / parseFloat(lineHeight)]; }"""
 EXECUTE = (
     "code => jupyterapp.shell.currentWidget.sessionContext.session.kernel.requestExecute({code}).done.then(() => {})"
 )
@@ -28,7 +35,7 @@ EXECUTE = (
 @pytest.fixture(scope="module")
 def course(folder):
     prepare(root := folder / "quiet")
-    for name in (*FIRST_TRACKS, "helm-chart", "keep-three"):
+    for name in (*FIRST_TRACKS, "helm-chart", "self-healing", "project-run"):
         with_python_kernel(root / COURSE.entry(name).place)
     return root
 
@@ -51,6 +58,29 @@ def visit(chromium, server, course, request):
 
 def shown_parts(page):
     return [part for part in JUPYTER if page.locator(part).first.is_visible()]
+
+
+def resizes(page, label, pane, larger, side="height"):
+    """Check that a separator resizes its pane with the keys, with a click, and by dragging."""
+    separator = page.get_by_role("separator", name=label, exact=True)
+    separator.press("Home")
+    sizes, values = [pane.bounding_box()[side]], [int(separator.get_attribute("aria-valuenow"))]
+    for act in (lambda: separator.press(larger), separator.click, lambda: separator.press("End")):
+        act()
+        sizes.append(pane.bounding_box()[side])
+        values.append(int(separator.get_attribute("aria-valuenow")))
+    assert sizes == sorted(set(sizes)) and values == sorted(set(values))
+    separator.click()
+    assert pane.bounding_box()[side] == pytest.approx(sizes[0], abs=2), "the smallest size follows the largest"
+    box = separator.bounding_box()
+    x, y = box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+    across, down = {"ArrowRight": (50, 0), "ArrowDown": (0, 50), "ArrowUp": (0, -50)}[larger]
+    page.mouse.move(x, y)
+    page.mouse.down()
+    page.mouse.move(x + across, y + down, steps=2)
+    page.mouse.up()
+    page.evaluate("new Promise(requestAnimationFrame)")
+    assert pane.bounding_box()[side] == pytest.approx(sizes[0] + 50, abs=3), "a drag must not count as a click too"
 
 
 def test_from_the_home_page_to_the_explanation_of_a_failed_node(visit, shot):
@@ -122,6 +152,7 @@ def test_from_the_home_page_to_the_explanation_of_a_failed_node(visit, shot):
     page.get_by_role("button", name="Back to the lesson").click()
     expect(page.locator(".xterm-rows")).to_contain_text("This is the cluster of the lesson again.")
     shot(page, "quiet-lesson")
+    resizes(page, "Size of the terminal", page.locator(".k8slab-terminal-below"), "ArrowUp")
 
     page.get_by_role("button", name="Show code").click()
     for code in ("%load_ext k8slab", "# task: create", 'lab.run("7m")'):
@@ -169,6 +200,100 @@ def test_a_find_out_question_has_a_field(visit):
     page = visit(COURSE.entry("helm-chart").place)
     expect(page.locator(".k8slab-yaml-key", has_text="readinessProbe").first).to_be_attached()
     expect(page.locator(".k8slab-yaml-template", has_text="{{ .Release.Name }}").first).to_be_attached()
+
+
+def test_an_exercise_opens_in_the_workbench(visit, shot):
+    page = visit(COURSE.entry("self-healing").place)
+    workbench, header = page.locator(".k8slab-workbench"), page.locator(".k8slab-lesson-bar")
+    task, editor = (workbench.get_by_role("region", name=name) for name in ("Task", "Editor"))
+    workbench.get_by_text("4 of 4 nodes Ready").wait_for()
+    terminal = Terminal(page, workbench)
+    terminal.wait_for_prompt()
+    assert shown_parts(page) == []
+    expect(header).to_contain_text(re.compile("← Home.*Self-healing.*Download notebook.*Show Jupyter's menus"))
+    columns, lines = editor.locator(".cm-scroller:visible").evaluate(COLUMNS_AND_LINES)
+    assert columns >= 80 and lines >= 25
+
+    task.get_by_role("button", name="Edit the manifest").last.press("Enter")
+    expect(editor.get_by_role("button", name="3. Recover faster")).to_have_attribute("aria-pressed", "true")
+    page.keyboard.press("Control+a")
+    page.keyboard.insert_text("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: typed}")
+    page.keyboard.press("Shift+Enter")
+    expect(editor).to_contain_text("configmap/typed created")
+    rows = terminal.rows.locator("> div").count()
+    terminal.focus()
+    terminal.run("k get configmaps", "^typed ")
+    assert terminal.rows.locator("> div").count() > rows
+    shot(page, "quiet-exercise")
+    assert geometry.accessibility(page.locator("#jp-main-dock-panel")) == []
+    resizes(page, "Size of the editor", editor, "ArrowDown")
+    resizes(page, "Size of the task", task, "ArrowRight", side="width")
+
+    page.set_viewport_size(ZOOMED)
+    board = workbench.locator(".k8slab-dock-board")
+    for name, pane in {"Board": board, "Task": task, "Editor": editor, "Terminal": terminal.root}.items():
+        header.get_by_role("button", name=name).press("Enter")
+        expect(pane).to_be_in_viewport(ratio=0.99)
+        assert pane.bounding_box()["height"] > 300
+    terminal.run("k get nodes", "worker-3 +Ready")
+    header.get_by_role("button", name="More").press("Enter")
+    page.keyboard.press("Tab")
+    expect(header.get_by_role("button", name="Show notebook")).to_be_focused()
+    expect(header.get_by_role("button", name="Show Jupyter's menus")).to_be_in_viewport(ratio=1)
+    page.keyboard.press("Enter")
+
+    page.set_viewport_size(LAPTOP)
+    expect(page.locator(".jp-Notebook")).to_contain_text("name: typed")
+    assert "load_ext" not in page.locator(".jp-Notebook").inner_text()
+    page.get_by_role("button", name="Show the first code cell").click()
+    assert "load_ext" in page.locator(".jp-Notebook").inner_text()
+    assert shown_parts(page) == []
+    header.get_by_role("button", name="Show Jupyter's menus").click()
+    assert shown_parts(page) == list(JUPYTER)
+
+
+@pytest.mark.thorough
+def test_a_milestone_needs_no_menu(visit):
+    page = visit(COURSE.entry("project-run").place)
+    page.get_by_role("button", name="Start the exercise").click()
+    page.locator("#k8slab-dock").get_by_text("nodes Ready").wait_for()
+    cell = page.locator(".jp-CodeCell", has_text="exercise.files(")
+    cell.get_by_role("button", name="Run", exact=True).click()
+    page.locator(".k8slab-file-pane").wait_for()
+    expect(cell).to_be_in_viewport()
+    assert shown_parts(page) == []
+    with page.expect_download() as download:
+        page.locator(".jp-MarkdownCell").get_by_role("button", name="Download notebook").click()
+    assert download.value.suggested_filename == "exercise.ipynb"
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("place", "title"),
+    [("my-manifests.ipynb", "Take it to a real cluster"), ("review.ipynb", "Review")],
+)
+def test_a_page_of_the_course_leads_home(visit, place, title):
+    page = visit(place)
+    header = page.locator(".k8slab-lesson-bar")
+    expect(header).to_contain_text(title)
+    assert shown_parts(page) == []
+    header.get_by_role("link", name="← Home").click()
+    expect(page.locator(".k8slab-home")).to_be_visible()
+
+
+@pytest.mark.thorough
+def test_an_ordinary_notebook_keeps_the_menus_until_it_shows_an_incident(visit, course):
+    write_notebook(course / "own.ipynb", "%load_ext k8slab\nfrom k8slab.course import Incident\nIncident(seed=7)")
+    page = visit("own.ipynb")
+    page.get_by_text("| Idle").wait_for()
+    assert shown_parts(page) == list(JUPYTER)
+    expect(page.locator(".k8slab-lesson-bar, .k8slab-cell-buttons")).to_have_count(0)
+    page.locator(".jp-CodeCell .cm-content").press("Shift+Enter")
+    page.get_by_text("of requests succeed").wait_for()
+    assert shown_parts(page) == []
+    page.get_by_role("button", name="Show notebook").click()
+    expect(page.locator(".jp-CodeCell").first).to_be_visible()
+    assert shown_parts(page) == list(JUPYTER)
 
 
 def test_a_line_with_a_fault_shows_its_label(visit):

@@ -127,7 +127,7 @@ def test_an_exam_resets_one_task_is_written_by_one_tab_and_is_discarded_on_reque
     wait_for_file(page, path, lambda text: "in-task-one" in text and "in-second-tab" in text)
 
     dialog = page.locator(".jp-Dialog")
-    exam.root.get_by_role("button", name="Discard exam").click()
+    exam.header.get_by_role("button", name="Discard exam").click()
     expect(dialog).to_contain_text("Your work on all 17 tasks")
     expect(dialog.get_by_role("button", name="Cancel")).to_be_focused()
     shot(page, "exam-discard")
@@ -138,7 +138,7 @@ def test_an_exam_resets_one_task_is_written_by_one_tab_and_is_discarded_on_reque
     expect(exam.root.locator(".k8slab-practice.is-busy")).to_have_count(0, timeout=PATIENCE)
     exam.press("Flag")
     exam.shows("Remove flag")
-    exam.root.get_by_role("button", name="Discard exam").click()
+    exam.header.get_by_role("button", name="Discard exam").click()
     dialog.get_by_role("button", name="Discard exam").click()
     exam.shows("Start the exam")
     wait_for_file(page, path, lambda text: "%%recorded" not in text)
