@@ -1,5 +1,6 @@
-"""A wrong answer to a task gets the cell's hint when it is typed in the terminal."""
+"""A wrong answer to a task gets the cell's hint when it is typed in the terminal, and looking around gets none."""
 
+import re
 from copy import copy
 
 import pytest
@@ -13,39 +14,39 @@ from tests.notebooks.trial import Learner
 from tests.tiers import thorough_except
 
 NOT_SOLVED = "The task is not solved yet: "
-#: The tasks with a sample that gets no hint in the terminal, or another verdict. Most touch none of the objects.
-KNOWN_GAPS = {
-    "manifests": ["explain", "fix"],
-    "nodes": ["no-requests"],
-    "control-plane": ["crictl", "single-pod", "start-api-server", "start-controller-manager"],
-    "scheduler": ["drain", "make-room", "rebalance"],
-    "controllers": ["exceed"],
-    "kubelet": ["events", "oom", "previous"],
-    "more-controllers": ["job", "token-filled"],
-    "configuration-and-storage": ["new-price", "release", "restart"],
-    "workload-resources": ["backup", "identity"],
-    "services": ["still-works"],
-    "service-forwarding": ["two-pods"],
-    "network-policies": ["both"],
-    "authentication": ["scope"],
-    "pod-security": ["violations"],
-    "node-failure": ["tolerations"],
-    "etcd": ["backup"],
-    "kubeadm": ["certificates", "first-node", "minor-upgrade", "repository"],
-    "images": ["dockerfile", "load"],
-    "kustomize-and-helm": ["new-version", "values-file"],
-    "crds-and-operators": ["backup", "explore"],
-    "storage": ["delete"],
-    "rollouts": ["no-canary", "switch"],
-    "outage-liveness": ["probe", "spare"],
-    "outage-cpu-limit": ["top"],
-    "outage-webhook": ["emergency"],
-    "outage-zone": ["blocked", "recover"],
-    "helm-chart": ["deployment"],
-    "node-autoscaling": ["release"],
-    "logs-metrics-alerts": ["agent", "errors"],
-    "real-cluster": ["decode"],
+PYTHON_CALL = re.compile(r"\w+\(")
+#: A command that prints objects, a draft or help, or that lets time pass.
+LOOK = re.compile(r"kubectl (get|describe|logs|top|explain) |.* --help|.*--dry-run=client -o yaml$|lab\.run\(|sleep ")
+#: Commands that no task asks for, unless its answer has the word before them.
+UNRELATED = {
+    "get": ["kubectl get pods", "kubectl get deployments,services -A", "kubectl get nonsense"],
+    "describe": ["kubectl describe deployments", "kubectl describe nodes"],
+    "explain": ["kubectl explain pod.spec", "kubectl scale --help", "ls /etc/kubernetes"],
+    "lease": ["kubectl create lease -h", "kubectl annotate serviceaccount default -n kube-node-lease note=mine"],
 }
+
+
+def is_looking_around(commands, right):
+    """Return whether nothing tells a sample from looking around. The rule reads only the text of both answers.
+
+    Such a sample only looks, and does not have the answer's subcommand. If the answer only looks too, the sample
+    does not name the object that the answer names.
+    """
+    if not all(map(LOOK.match, commands)):
+        return False
+    if all("--help" in one for one in commands):
+        return True
+    if subcommands(commands) & subcommands(right):
+        return False
+    return not (all(map(LOOK.match, right)) and object_names(commands) & object_names(right))
+
+
+def subcommands(commands):
+    return set(re.findall(r"(?m)^kubectl (?:--\S+ )*(\w+)", "\n".join(commands)))
+
+
+def object_names(commands):
+    return set(re.findall(r"kubectl (?:logs|\w+ \w+) (\w[\w-]*)", "\n".join(commands)))
 
 
 def wrong_answers(lesson, name, task):
@@ -79,13 +80,28 @@ def test_a_wrong_sample_gets_a_hint_in_the_terminal(name, shell):
         if task is None:
             learner.run(cell)
             continue
-        for text in () if task.find else wrong_answers(name, task_of(cell), task):
-            if own_python(commands := asked_for(cell, text)):
-                continue
-            shown = bar_after(learner, cell, commands)
-            learner.run(cell, with_answer(task_of(cell), text))
-            hint = " ".join(line for line in learner.verdict.lines if line != "Read the error message above.")
-            if shown != NOT_SOLVED + hint and task_of(cell) not in KNOWN_GAPS.get(name, ()):
-                failures.append(f"{task_of(cell)}: {commands}\nterminal: {shown}\ncell: {hint}")
+        if not task.find:
+            failures += [f"{task_of(cell)}: {one}" for one in wrong_verdicts(name, learner, cell, task)]
         learner.answer(cell)
     assert not failures, "\n\n".join(failures)
+
+
+def wrong_verdicts(lesson, learner, cell, task):
+    """Yield a description of each input for which the terminal's verdict is not the expected one."""
+    right = asked_for(cell, task.answer)
+    unrelated = [line for word, lines in UNRELATED.items() if f" {word}" not in " ".join(right) for line in lines]
+    # Looking at the cluster may be a right answer to a task that asks for a look.
+    if (shown := bar_after(learner, cell, unrelated)) not in ("", "solved" * all(map(LOOK.match, right))):
+        yield f"{unrelated}\nterminal: {shown}"
+    for text in wrong_answers(lesson, task_of(cell), task):
+        commands = asked_for(cell, text)
+        # A sample that only removes one of the cell's given lines leaves the right commands to type.
+        if own_python(commands) or any(map(PYTHON_CALL.match, commands)) or commands == right:
+            continue
+        shown, expected = bar_after(learner, cell, commands), ""
+        if not is_looking_around(commands, right):
+            learner.run(cell, with_answer(task_of(cell), text))
+            lines = (line for line in learner.verdict.lines if line != "Read the error message above.")
+            expected = NOT_SOLVED + " ".join(lines)
+        if shown != expected:
+            yield f"{commands}\nterminal: {shown}\nexpected: {expected}"

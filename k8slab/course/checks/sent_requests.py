@@ -32,8 +32,13 @@ def _api(request: Request, response: Response) -> list[str]:
     resource = f"{request.resource}.{request.group}".rstrip(".") + f"/{request.subresource}".rstrip("/")
     query = {"labelSelector": options.label_selector, "fieldSelector": options.field_selector, **options.parameters}
     parameters = "".join(f" {name}={value}" for name, value in query.items() if value)
-    names = [request.name] if request.name else map(_name, _objects(response.body))
+    names = names_of(request, response)
     return [f"{request.verb} {resource} {request.namespace or '*'} {name or '-'}{parameters}" for name in names]
+
+
+def names_of(request: Request, response: Response) -> list[Any]:
+    """Return the name in a request, or else the names of the objects in its response."""
+    return [request.name] if request.name else list(map(_name, _objects(response.body)))
 
 
 def _objects(body: Any) -> Iterable[Any]:

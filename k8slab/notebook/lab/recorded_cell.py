@@ -13,6 +13,7 @@ import re
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.sim import request_log
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.journal import Entry
 from k8slab.base.sim.nesting import MAX_DEPTH, is_deep
@@ -161,7 +162,9 @@ def _apply(lab: Core, kind: str, data: dict[str, Any], sessions: int) -> None:
     elif kind == "note":
         cluster.gate.record(kind, data)  # Grading reads notes, such as which button caused the next entry.
     elif kind == "request":
-        response = cluster.gate.handle_recorded(load_request(data))
+        response = cluster.gate.handle_recorded(request := load_request(data))
+        # A task may forbid a request, and its check must see the request in a replay too.
+        request_log.note("api", None, request, response)
         if not response.is_success:
             raise K8sLabError(str(response.body.get("message", response.code)))
     elif kind in JOURNALLED:

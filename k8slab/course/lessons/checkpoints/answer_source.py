@@ -34,7 +34,11 @@ _LINE = re.compile(rf"^.*{HERE_DOCUMENT.pattern}.*\n(?s:.*?)^\1$|(?:.*\\\n)*.+",
 _MANIFEST = re.compile(r"^apiVersion:", re.M)
 _PYTHON = re.compile(r"\w+(?:\.\w+| = )|%\w")
 #: A cell would wait for input or for changes with these flags.
-_WAITING_FLAGS = re.compile(r" (?:-it|-ti|-w|--watch)(?= |$)")
+_WAITING_FLAGS = re.compile(r" (?:-it|-ti|-i -t|-t -i|--stdin --tty|-w|--watch)(?= |$)")
+#: These commands show the output of their program only if they attach to its container.
+_ATTACHING = re.compile(r"kubectl .*?\b(?:run|debug) .* -- (?!\S*sh$)")
+#: The time that a container gets for the last line that was typed into its shell.
+_LAST_LINE = 5 * SECOND
 
 
 class Template:
@@ -101,7 +105,7 @@ class Template:
         text = re.sub(r"^k ", "kubectl ", action.text.replace("\\\n", ""))
         if text.startswith("kubectl "):
             own, separator, program = text.partition(" -- ")
-            text = _WAITING_FLAGS.sub("", own) + separator + program
+            text = _WAITING_FLAGS.sub(" -i" if _ATTACHING.match(text) else "", own) + separator + program
         if action.node == self._node and (self._magic or text.startswith(("kubectl ", "helm "))):
             return text
         return f"ssh {action.node} {shlex.quote(text)}"
@@ -124,6 +128,8 @@ def with_recording(source: str, actions: Sequence[LearnerAction], max_pause: int
             time += min(max(entry.time - previous, 0), max_pause)
             previous = entry.time
             entries.append(entry._replace(time=time))
+        if entries[-1].kind == "stream" and entries[-1].data["action"] == "input":
+            entries.append(Entry(time + _LAST_LINE, recorded_cell.WAIT, {}))
     titles = [f"#   {_title(one)}" for one in actions]
     data = [_PREFIX + line for line in recorded_cell.further_lines(entries, {})[0].split("\n") if line]
     heading = "# " + _("Before this cell runs, the lab replays these changes of yours:")

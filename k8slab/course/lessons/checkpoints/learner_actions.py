@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field
+import shlex
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
 from threading import get_ident  # noqa: TID251 (no thread is started)
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -20,6 +22,12 @@ if TYPE_CHECKING:
 MAX_NAMED = 4
 #: A cell could run a further line, or a call in braces, as Python. Either may be part of a pasted manifest.
 _NOT_PLAIN = re.compile(r"[\n\r\v\f\x1c-\x1e\x85\u2028\u2029]|\{[A-Za-z_][^{}]*\(")
+#: A command that opens a shell in a container. Without a program, `run` and `debug` start the image's shell.
+_OPENS_SHELL = re.compile(
+    r"(?P<start>(?:kubectl|k) (?:(?! -- )[^|;&<>\n])*?\b(?:exec|run|debug)\b(?:(?! -- )[^|;&<>\n])*?)"
+    r"(?: -- +(?P<shell>(?:/[\w/]+/)?(?:ba|a|da)?sh))?"
+)
+_PLAIN_WORDS = re.compile(r"[\w./:@,+%-]+(?: +[\w./:@,+%=-]+)*")
 
 #: What an action is to the lesson: work outside its cells, a cell that the learner has edited, or a failed attempt.
 Role = Literal["outside", "edit", "attempt"]
@@ -30,6 +38,7 @@ class LearnerAction:
     """A `UserAction` as a lesson needs it: its journal entries, the labels of its changes, its requests and output.
 
     `node` is where the command `text` ran. It is "" if running the text again would not repeat the action.
+    `shell_node` is where it ran if it has opened a shell in a container.
     `sessions` is the number of exec sessions that the cluster had opened before.
     """
 
@@ -37,12 +46,37 @@ class LearnerAction:
     node: str = ""
     role: Role = "outside"
     sessions: int = 0
+    directory: str = "/root"
+    shell_node: str = ""
     #: Whether it comes from a shell or a widget, and not from a kubectl line in a cell.
     is_by_hand: bool = False
     entries: list[Entry] = field(default_factory=list)
     changes: list[str] = field(default_factory=list)
     requests: list[request_log.Entry] = field(default_factory=list)
     output: str = ""
+
+    @property
+    def shell_lines(self) -> list[str]:
+        """The lines that were typed into the container's shell, and that a cell can hold."""
+        inputs = (entry.data for entry in self.entries if entry.kind == "stream" and self.shell_node)
+        lines = (str(data["values"][0]).strip() for data in inputs if data["action"] == "input")
+        return [line for line in lines if line not in ("", "exit") and line.isprintable()]
+
+    @property
+    def is_idle_shell(self) -> bool:
+        """Whether it has only opened a shell in a container."""
+        is_attached = any(entry.kind == "stream" and entry.data["action"] == "screen" for entry in self.entries)
+        return bool(self.shell_node) and is_attached and not self.shell_lines
+
+    def as_commands(self, lines: Sequence[str]) -> list[LearnerAction]:
+        """Return the commands that may run these lines in the container without a prompt, the most readable first."""
+        opened, script = _OPENS_SHELL.fullmatch(self.text), "; ".join(lines)
+        if opened is None or _NOT_PLAIN.search(script):
+            return []
+        programs = [script] if _PLAIN_WORDS.fullmatch(script) else []
+        programs.append(f"{opened['shell'] or 'sh'} -c {shlex.quote(script)}")
+        texts = (f"{opened['start']} -- {program}" for program in programs)
+        return [replace(self, text=text, node=self.shell_node, shell_node="") for text in texts]
 
 
 class LearnerActions:
@@ -125,6 +159,8 @@ class LearnerActions:
             typed = record.command if record.origin not in (Origin.BOARD, Origin.BROWSER) else None
             action.text = typed.text.strip() if typed else record.lines[0].text
             action.node = self._node_of(record)
+            action.directory = typed.directory if typed else action.directory
+            action.shell_node = action.node if _OPENS_SHELL.fullmatch(action.text) else ""
         return action
 
     def _node_of(self, record: UserAction) -> str:

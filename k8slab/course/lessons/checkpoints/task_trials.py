@@ -6,18 +6,20 @@ They find the part of the learner's actions that solves the task. The rest is an
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from copy import copy
-from functools import cached_property
-from typing import TYPE_CHECKING, Any, NamedTuple
+from dataclasses import replace
+from functools import cached_property, partial
+from itertools import chain
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from k8slab.base.sim import request_log
-from k8slab.course.lessons.checkpoints.answer_source import Template, with_recording
+from k8slab.course.lessons.checkpoints.answer_source import MAX_PAUSE, Template, with_recording
 from k8slab.course.lessons.checkpoints.checkpoint import Checkpoint, is_simulated
 from k8slab.course.lessons.checkpoints.learner_actions import LearnerAction
-from k8slab.course.lessons.checkpoints.own_files import OwnFiles
+from k8slab.course.lessons.checkpoints.own_files import OwnFiles, written
 from k8slab.course.lessons.checkpoints.quiet import run_trial
-from k8slab.course.lessons.checkpoints.task_objects import Target, TaskObjects, changed_by
+from k8slab.course.lessons.checkpoints.task_objects import Target, TaskObjects, changed_by, tries_change
 from k8slab.course.lessons.saved_lesson import Cell
 from k8slab.course.lessons.short_tasks import Attempt, ShortTask
 
@@ -28,6 +30,7 @@ if TYPE_CHECKING:
 MAX_COMMANDS = 10
 #: The number of latest changes that are tried one by one, of those that the lesson's answer does not make.
 MAX_OTHERS = 4
+Step = TypeVar("Step")
 
 
 class Answer(NamedTuple):
@@ -55,7 +58,7 @@ class TaskTrials:
 
     def __init__(self, shell: Any, cell: Cell, task: ShortTask, start: Checkpoint, files: OwnFiles) -> None:
         self._shell, self._cell, self._task, self.start, self._files = shell, cell, task, start, files
-        self._outcomes: dict[str, Outcome] = {}
+        self._outcomes: dict[tuple[str, str], Outcome] = {}
         #: The actions that wrong attempts have set aside. A later attempt may still finish them.
         self._begun: list[LearnerAction] = []
 
@@ -75,7 +78,7 @@ class TaskTrials:
     def solved_by(self, lab: Lab, actions: Sequence[LearnerAction]) -> Answer | None:
         """Return a cell that repeats the learner's solution, if their actions have solved the task on this lab."""
         own = [one for one in actions if one.role == "outside"]
-        if answer := self._sent_from_container(own):
+        if answer := self._typed_in_container(own) or self._sent_from_container(own):
             return answer
         groups = self._possible_commands(lab, own)
         if not groups and self._template.has_later_commands:
@@ -91,11 +94,11 @@ class TaskTrials:
         if commands is None:
             return None
         for chosen in self._choices(actions, commands):
-            if source := self._best(self._template.sources(chosen)):
+            if source := self._source_of(chosen):
                 return Answer(source, chosen)
         # The solution may depend on the time between the commands.
         chosen = [one for one in actions if one.entries or one in commands]
-        source = self._best(self._template.sources(chosen, max_pause=sys.maxsize))
+        source = self._source_of(chosen, max_pause=sys.maxsize)
         return Answer(source, chosen) if source else None
 
     def hint_after(self, lab: Lab, actions: Sequence[LearnerAction]) -> str:
@@ -103,29 +106,41 @@ class TaskTrials:
         own = [one for one in actions if one.role == "outside"]
         if not own or not self.reference.passed:
             return ""
-        attempts = [one for one in actions if self._objects.are_touched_by(one)]
+        attempts = self._objects.attempts(lab, actions)
         if not any(one in own for one in attempts):
             # A check may depend on an object that it does not name, such as a Pod behind a Service.
-            attempts = [one for one in own if one.entries and (one.changes or changed_by(one.entries))]
+            attempts = list(filter(tries_change, own))
             if not attempts or self._outcome_of(attempts).checks == self._outcome_of([]).checks:
                 return ""
-        # A right solution that no cell can repeat must not get the hint of a wrong one.
-        groups = self._possible_commands(lab, own)
-        if groups and self._passing_commands(lab, groups) is not None and not self._is_given():
-            return ""
         # The latest command replaces the earlier ones that changed nothing, as it would in the cell.
         changes = [one for one in attempts[:-1] if one.changes or changed_by(one.entries)]
         applied = self._template.manifests(own) if " -f" in attempts[-1].text else []
-        outcome = self._outcome_of([*changes, attempts[-1]], applied)
+        # In a container's shell, the latest line is the attempt.
+        latest = attempts[-1].as_commands(attempts[-1].shell_lines[-1:])[-1:] if attempts[-1].shell_lines else []
+        outcome = self._outcome_of([*changes, *(latest or attempts[-1:])], applied)
         # Another change may have prepared the attempt, such as a new namespace or image.
         whole = [one for one in actions if one in (*changes, attempts[-1]) or (one in own and one.entries)]
-        return max(outcome, self._outcome_of(whole), key=lambda one: one.checks).hint
+        outcome = max(outcome, self._outcome_of(whole), key=lambda one: one.checks)
+        return "" if outcome.passed or self._is_right_here(lab, own, outcome) else outcome.hint
+
+    def _is_right_here(self, lab: Lab, actions: list[LearnerAction], repeated: Outcome) -> bool:
+        """Return whether actions have solved the task on this lab, although the cell that repeats them fails."""
+        failed = self._task.checks[repeated.checks]
+        # The cluster does not show that it was changed with a forbidden request.
+        if failed.sent and failed.lacks:
+            return False
+        groups = self._possible_commands(lab, actions)
+        return bool(groups) and self._passing_commands(lab, groups) is not None and not self._is_given()
 
     def _outcome_of(self, actions: Sequence[LearnerAction], manifests: Sequence[str] = ()) -> Outcome:
         """Return the outcome of the cell that repeats these actions best. A command may fail only in a cell."""
         outcomes = list(map(self._try, manifests))
+        # A recording is a comment, so a hint about the cell's text needs the files that the learner wrote.
+        typed = ""
+        if any(one.cell == "source" for check in self._task.checks for one in check.causes):
+            typed = "\n".join(filter(None, written(entry for one in actions for entry in one.entries).values()))
         for source in self._template.sources(actions):
-            outcomes.append(self._try(source))
+            outcomes.append(self._try(source, typed))
             if not outcomes[-1].has_error:
                 break
         return max(outcomes, key=lambda one: one.checks)
@@ -136,9 +151,44 @@ class TaskTrials:
         with request_log.recording() as checked:
             for check in self._task.checks:
                 check.evaluate(variables["lab"], Attempt(), variables)
-        asks_for_look = any(one.needs_attempt for one in self._task.checks) or not self.reference.targets
-        lines = self._template.own_lines
-        return TaskObjects(lines, self.reference.targets, self.reference.requests, checked, asks_for_look)
+        start, reference, lines = self.start.fork()["lab"], self.reference, self._template.own_lines
+        return TaskObjects(start, lines, reference.targets, reference.requests, self._task.checks, checked)
+
+    def _typed_in_container(self, actions: list[LearnerAction]) -> Answer | None:
+        """Try the lines that were typed into a container's shell as a command, each alone and then together."""
+        for session in [one for one in actions if one.shell_lines][: -MAX_OTHERS - 1 : -1]:
+            lines = session.shell_lines[-MAX_COMMANDS:]
+            # If opening the session solves the task, as `kubectl debug` may, none of its lines is a part of the answer.
+            commands = [one for line in reversed(lines) for one in session.as_commands([line])]
+            source = self._as_cell([replace(session, node=session.shell_node)]) or self._as_cell(commands)
+            if not source and self._in_container(session, lines):
+                needed = _needed(lines, lines, partial(self._in_container, session))
+                source = self._in_container(session, needed)
+            if source and not self._is_given():
+                return Answer(source, [session])
+        return None
+
+    def _in_container(self, session: LearnerAction, lines: Sequence[str]) -> str:
+        """Return a cell that solves the task by running these lines in the container of a session, or ""."""
+        return self._as_cell(session.as_commands(lines))
+
+    def _as_cell(self, commands: Sequence[LearnerAction]) -> str:
+        """Return the best cell that solves the task with one of these commands, or ""."""
+        return self._best(next(self._template.sources([one])) for one in commands)
+
+    def _source_of(self, actions: Sequence[LearnerAction], max_pause: int = MAX_PAUSE) -> str:
+        """Return a cell that solves the task with these actions, or "".
+
+        It leaves out those that changed no object and that it does not need, such as a rejected command.
+        """
+
+        def source(chosen: Sequence[LearnerAction]) -> str:
+            return self._best(self._template.sources(chosen, max_pause))
+
+        if not source(actions):
+            return ""
+        optional = [one for one in actions if not changed_by(one.entries)]
+        return source(_needed(actions, optional, source))
 
     def _sent_from_container(self, actions: list[LearnerAction]) -> Answer | None:
         """Try the latest `kubectl exec` commands for a task that asks for an HTTP request.
@@ -149,7 +199,7 @@ class TaskTrials:
             return None
         commands = [one for one in actions if any(entry.data.get("subresource") == "exec" for entry in one.entries)]
         for count in range(1, min(len(commands), MAX_OTHERS) + 1):
-            if self.passes(source := next(self._template.sources(commands[-count:]))):
+            if source := self._source_of(commands[-count:]):
                 return Answer(source, commands[-count:])
         return None
 
@@ -162,7 +212,7 @@ class TaskTrials:
         deletions = [at for at, one in enumerate(chosen) if any(e.data.get("verb") == "delete" for e in one.entries)]
         selections = (needed, chosen[deletions[-1] + 1 :] if deletions else [], chosen)
         applied = self._template.manifests(actions) if related and " -f" in related[-1].text else []
-        return self._best([*applied, *(text for one in selections if one for text in self._template.sources(one))])
+        return self._best(chain(applied, filter(None, map(self._source_of, filter(None, selections)))))
 
     def _is_given(self) -> bool:
         """Return whether the cell's right lines solve the task by themselves, so that a trial proves nothing."""
@@ -180,12 +230,21 @@ class TaskTrials:
         if self._begun and not is_reference and not self.passes(source):
             for chosen in self._choices(self._begun, ()):
                 if self.passes(whole := with_recording(source, chosen)):
-                    return Answer(whole, chosen)
+                    return self._without_cell(chosen) or Answer(whole, chosen)
             # The hint for a wrong cell should be about what is still missing, if the earlier actions get further.
             chosen = list(filter(self.is_about_task, self._begun))
             if self._try(whole := with_recording(source, chosen)).checks > self._try(source).checks:
                 return Answer(whole, chosen)
         return Answer(source)
+
+    def _without_cell(self, actions: list[LearnerAction]) -> Answer | None:
+        """Return a cell with only these actions, if they solve the task without the lines that the learner wrote."""
+        if self._is_given():
+            return None
+        if answer := self._typed_in_container(actions):
+            return answer
+        source = self._source_of(actions)
+        return Answer(source, actions) if source else None
 
     def _possible_commands(self, lab: Lab, actions: list[LearnerAction]) -> list[list[LearnerAction]]:
         """Return the groups of commands whose requests and output may be what the checks ask for."""
@@ -232,13 +291,14 @@ class TaskTrials:
                 fallback = fallback or source
         return fallback
 
-    def _try(self, source: str) -> Outcome:
-        if source not in self._outcomes:
+    def _try(self, source: str, typed: str = "") -> Outcome:
+        """Return the outcome of a cell. The checks read the text `typed` as a part of its source."""
+        if (source, typed) not in self._outcomes:
             # The cell must not depend on the learner's files, because they may change or be deleted later.
-            self._outcomes[source] = self._run(source, has_files=False)
-        return self._outcomes[source]
+            self._outcomes[source, typed] = self._run(source, has_files=False, typed=typed)
+        return self._outcomes[source, typed]
 
-    def _run(self, source: str, has_files: bool) -> Outcome:
+    def _run(self, source: str, has_files: bool, typed: str = "") -> Outcome:
         variables = self.start.fork()
         lab = variables["lab"]
         if has_files:
@@ -251,10 +311,22 @@ class TaskTrials:
         if not is_simulated(variables.get("lab")):
             return Outcome(False, 0, attempt.has_error, targets)
         # The learner cannot read a trial's error message, so the hint must not refer to it.
-        result = self._task.judge(variables["lab"], attempt._replace(has_error=False), variables)
+        judged = attempt._replace(has_error=False, source="\n".join(filter(None, (source, typed))))
+        result = self._task.judge(variables["lab"], judged, variables)
         if result.failed is None:
             return Outcome(True, len(checks), attempt.has_error, targets, "", attempt.requests if has_files else ())
         return Outcome(False, checks.index(result.failed), attempt.has_error, targets, " ".join(result.lines))
+
+
+def _needed(steps: Sequence[Step], optional: Sequence[Step], solves: Callable[[Sequence[Step]], object]) -> list[Step]:
+    """Return the steps of a solution without the optional ones that it does not need. One step always remains."""
+    kept = list(steps)
+    for step in optional:
+        rest = list(kept)
+        rest.remove(step)
+        if rest and solves(rest):
+            kept = rest
+    return kept
 
 
 def _attempt(actions: Sequence[LearnerAction]) -> Attempt:
