@@ -238,7 +238,12 @@ export class View {
         this.request();
       });
     this.still.addEventListener("change", request, { signal });
-    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", recolour, { signal });
+    for (const query of ["(prefers-color-scheme: dark)", "(forced-colors: active)"]) {
+      matchMedia(query).addEventListener("change", recolour, { signal });
+    }
+    // A tooltip follows the pointer, so the keyboard's focus may be anywhere on the page.
+    const dismiss = (event: KeyboardEvent) => event.key === "Escape" && this.tip.show("", undefined);
+    window.addEventListener("keydown", dismiss, { signal, capture: true });
     for (const name of ["visibilitychange", "fullscreenchange"]) document.addEventListener(name, request, { signal });
     window.addEventListener("resize", request, { signal });
     const sizes = new ResizeObserver(request);

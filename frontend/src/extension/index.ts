@@ -8,6 +8,7 @@ import { dockPlugin } from "./dock/dock";
 import { fallbackPlugin } from "./dock/fallback";
 import { launcherPlugin } from "./dock/launcher";
 import { recordedPlugin } from "./dock/recorded";
+import forcedCss from "./forced-colours.css";
 import { glossaryPlugin } from "./glossary/plugin";
 import { guidePlugin } from "./guide/plugin";
 import { homePlugin } from "./home/plugin";
@@ -39,7 +40,7 @@ import { workbenchPlugin } from "./workbench/workbench";
 const style: JupyterFrontEndPlugin<void> = {
   id: "k8slab:style",
   autoStart: true,
-  activate: () => addStyle(themeCss("body", '[data-jp-theme-light="false"]') + css),
+  activate: () => addStyle(themeCss("body", '[data-jp-theme-light="false"]') + css + forcedCss),
 };
 
 const plugins: JupyterFrontEndPlugin<unknown>[] = [

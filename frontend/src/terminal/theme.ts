@@ -6,13 +6,16 @@ import { colour } from "../theme";
 const LIGHT = { red: "#b3261e", green: "#00795a", yellow: "#857a00", blue: "#005a8d", magenta: "#a34d7e" };
 const DARK = { red: "#ff7b72", green: "#1fc497", yellow: "#f0e442", blue: "#56b4e9", magenta: "#dd93bb" };
 
-/** Tell whether the page is dark. What JupyterLab, VS Code or marimo says counts more than the system's setting. */
+const [DARK_SYSTEM, FORCED] = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];
+
+/** Tell whether the page is dark. Forced colours decide first, then JupyterLab, VS Code or marimo, then the system. */
 export function isDarkPage(): boolean {
   const { dataset, className } = document.body;
+  if (matchMedia(FORCED).matches) return matchMedia(DARK_SYSTEM).matches;
   if (dataset.jpThemeLight) return dataset.jpThemeLight === "false";
   if (className.includes("vscode-")) return !/vscode-(high-contrast-)?light/.test(className);
   if (dataset.theme === "light" || dataset.theme === "dark") return dataset.theme === "dark";
-  return matchMedia("(prefers-color-scheme: dark)").matches;
+  return matchMedia(DARK_SYSTEM).matches;
 }
 
 /** Return the xterm.js theme. Its background and foreground match those in `terminal.css`. */
@@ -33,6 +36,6 @@ export function terminalTheme(dark: boolean): ITheme {
 export function watchTheme(listener: () => void, signal: AbortSignal): void {
   const observer = new MutationObserver(listener);
   observer.observe(document.body, { attributeFilter: ["data-jp-theme-light", "class"] });
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", listener, { signal });
+  for (const query of [DARK_SYSTEM, FORCED]) matchMedia(query).addEventListener("change", listener, { signal });
   signal.addEventListener("abort", () => observer.disconnect());
 }

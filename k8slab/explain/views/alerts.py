@@ -10,7 +10,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.frame import columns, esc
-from k8slab.explain.views.panel import bold, div, heading, legend, line, panel, span, swatch
+from k8slab.explain.views.panel import bold, div, heading, legend, line, panel, span
 from k8slab.explain.views.theme import colour
 
 INACTIVE, PENDING, FIRING = "inactive", "pending", "firing"
@@ -82,7 +82,7 @@ def alerts_html(title: str, outcomes: Sequence[Outcome], unit: str, threshold: f
     """Return the replays as cards, whose charts share one scale."""
     top = max(100 if unit == "%" else 1, threshold, *(outcome.peak for outcome in outcomes))
     key = [(span("accent", "── "), _("signal")), (span("muted", "- - "), _("threshold"))]
-    key += [(swatch(_BARS[state][0]), state) for state in (PENDING, FIRING)]
+    key += [(_swatch(*_BARS[state]), state) for state in (PENDING, FIRING)]
     # The guided view shows only the top of a tall result, so all verdicts come before the charts.
     verdicts = legend((_verdict(outcome, outcome.name), "") for outcome in outcomes)
     parts = [line("title", title), line("", _summary(outcomes)), verdicts, legend(key)]
@@ -92,6 +92,10 @@ def alerts_html(title: str, outcomes: Sequence[Outcome], unit: str, threshold: f
         if cards:
             parts += [heading(text), div("replays", *cards)]
     return panel(*parts, css=_CSS)
+
+
+def _swatch(token: str, height: int) -> str:
+    return span("swatch", "", style=f"height:{height}px;border-radius:0;background:var(--k8s-{token})")
 
 
 def _summary(outcomes: Sequence[Outcome]) -> str:

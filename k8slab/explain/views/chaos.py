@@ -11,9 +11,10 @@ from k8slab.explain.analysis.findings import PROBLEM, Finding
 from k8slab.explain.chaos.measurement import duration
 from k8slab.explain.views.charts.model import Chart
 from k8slab.explain.views.charts.plot import sparkline
+from k8slab.explain.views.charts.symbols import symbol_svg
 from k8slab.explain.views.diagnosis import CAUSE_CSS, FINDING_CSS, Lessons, finding_html, prose
 from k8slab.explain.views.frame import columns, esc, table
-from k8slab.explain.views.panel import bold, div, heading, legend, line, panel, span, swatch, tables
+from k8slab.explain.views.panel import bold, div, heading, legend, line, panel, span, tables
 
 Data = Mapping[str, Any]
 
@@ -107,7 +108,8 @@ def report_html(report: Data, weaknesses: Sequence[Finding], charts: Sequence[Ch
         why = "" if row["passed"] else div("why", div("", prose(row["result"])))
         parts.append(div(f"card score {state}", div("run", *_figures(row, chart), data_run=index), why))
     if report["rows"]:
-        parts.append(legend([(swatch("green"), _("answered")), (swatch("vermillion"), _("lost"))]))
+        if drawn := next(filter(None, charts), None):
+            parts.append(legend((symbol_svg(drawn, one), one.name) for one in drawn.lines))
         parts += [heading(_("Not tested")), *_notes(untested)] if (untested := _untested(report)) else []
         head, *body = _table(report["runs"])
         parts += [tables(_("Assumptions"), *_notes(report["assumptions"])), tables(_("All runs"), table(head, body))]

@@ -232,6 +232,7 @@ td.wide{{white-space:normal;min-width:16em}}
 tr.chosen td{{font-weight:600}}
 summary{{cursor:pointer;color:var(--k8s-muted);font-size:13px;margin:.3em 0}}
 .note{{color:var(--k8s-muted);font-size:13px}}
+@media (forced-colors:active){{&{{background:var(--k8s-card)}}a:any-link{{color:var(--k8s-accent)}}}}
 """
 
 

@@ -30,6 +30,7 @@ _CSS = f"""
  background:var(--k8s-card)}}
 .k8s-legend{{display:flex;flex-wrap:wrap;gap:2px 16px;margin:6px 0;font-size:12px}}
 .k8s-swatch{{display:inline-block;width:11px;height:11px;margin-right:6px;border-radius:3px;vertical-align:-1px}}
+.k8s-series{{display:inline;margin:0 6px 0 0;vertical-align:-1px}}
 .k8s-scroll{{overflow-x:auto}}
 .k8s-panel summary{{margin:10px 0 0}}
 """

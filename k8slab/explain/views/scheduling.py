@@ -12,8 +12,8 @@ from typing import Any
 from k8slab.base.i18n import N_, _, ngettext, translate_engine
 from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.frame import Svg, columns, table, wrap
-from k8slab.explain.views.panel import bold, count, div, heading, legend, line, panel, span, swatch, tables
-from k8slab.explain.views.scores import CSS, plugin_colours, score_row, weights
+from k8slab.explain.views.panel import bold, count, div, heading, line, panel, span, tables
+from k8slab.explain.views.scores import CSS, plugin_colours, score_legend, score_row, weights
 from k8slab.explain.views.theme import Theme
 
 #: The picture shows at most this many rejected nodes and this many feasible ones. The tables list all.
@@ -109,7 +109,7 @@ def _score_step(explanation: Any) -> Iterable[str]:
         scores = {name: score.weighted for name, score in node.scores.items()}
         yield score_row(node.name, scores, colours, best, total, chosen)
     yield line("muted", _more(ranked))
-    yield legend((swatch(colour), f"{name} ×{weight[name]}") for name, colour in colours.items())
+    yield score_legend((colour, f"{name} ×{weight[name]}") for name, colour in colours.items())
 
 
 def _tables(explanation: Any) -> str:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from itertools import cycle
+from string import ascii_uppercase
 from typing import Any
 
 from k8slab.explain.views import theme
-from k8slab.explain.views.panel import div, span
+from k8slab.explain.views.panel import div, legend, span
 
 _COLOURS = {
     "TaintToleration": "blue",
@@ -25,8 +26,15 @@ CSS = """
 .k8s-bar{display:flex;height:20px}
 .k8s-part{container-type:inline-size;border-right:1px solid var(--k8s-card);border-radius:3px;font-size:11px;
  line-height:20px;text-align:center;white-space:nowrap}
-@container (max-width:30px){
+.k8s-letter::before{content:attr(data-letter);font-weight:700}
+.k8s-points{margin-left:4px}
+.k8s-legend .k8s-letter{display:inline-block;width:16px;margin-right:6px;border-radius:3px;font-size:11px;
+ text-align:center}
+@container (max-width:40px){
 .k8s-points{display:none}
+}
+@container (max-width:7px){
+.k8s-letter{display:none}
 }
 @container (max-width:560px){
 .k8s-scored{grid-template-columns:minmax(0,1fr) auto}
@@ -52,6 +60,25 @@ def plugin_colours(names: Iterable[str]) -> dict[str, str]:
     return {name: _COLOURS.get(name) or next(spare) for name in names}
 
 
+def letter(index: int) -> str:
+    """Return the letter that identifies a plugin's part of a bar without its colour."""
+    return ascii_uppercase[index % len(ascii_uppercase)]
+
+
+def score_legend(entries: Iterable[tuple[str, str]]) -> str:
+    """Return the legend of `score_row` from pairs of a colour and its meaning, in the order of the bar's parts."""
+    return legend(
+        (span("letter", "", data_letter=letter(index), style=_paint(colour)), text)
+        for index, (colour, text) in enumerate(entries)
+    )
+
+
+def _paint(colour: str) -> str:
+    # The bars are the same in both themes, and only the dark theme's text has 4.5:1 contrast on vermillion.
+    ink = theme.colour("on-dark" if colour == "blue" else "on-light", "dark")
+    return f"background:var(--k8s-{colour});color:{ink}"
+
+
 def score_row(
     node: str, scores: Mapping[str, float], colours: Mapping[str, str], best: float, total: str, chosen: bool = False
 ) -> str:
@@ -60,11 +87,10 @@ def score_row(
     ``total`` is HTML shown beside it.
     """
     parts = []
-    for name, colour in colours.items():
+    for index, (name, colour) in enumerate(colours.items()):
         score = scores.get(name, 0)
         if score > 0 and best > 0:
-            # The bars are the same in both themes, and only the dark theme's text has 4.5:1 contrast on vermillion.
-            ink = theme.colour("on-dark" if colour == "blue" else "on-light", "dark")
-            style = f"width:{100 * score / best:.2f}%;background:var(--k8s-{colour});color:{ink}"
-            parts.append(div("part", span("points", f"{score:g}"), style=style, title=f"{name}: {score:g}"))
+            style = f"width:{100 * score / best:.2f}%;{_paint(colour)}"
+            label = span("letter", "", data_letter=letter(index)) + span("points", f"{score:g}")
+            parts.append(div("part", label, style=style, title=f"{name}: {score:g}"))
     return div("card scored" + " chosen" * chosen, span("", node), div("bar", *parts), div("", total))

@@ -13,8 +13,9 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.explain.views.charts.model import AREA, Chart
 from k8slab.explain.views.charts.plot import number, sparkline
+from k8slab.explain.views.charts.symbols import symbol_svg
 from k8slab.explain.views.frame import columns, esc
-from k8slab.explain.views.panel import div, heading, legend, line, panel, span, swatch, tables
+from k8slab.explain.views.panel import div, heading, legend, line, panel, span, tables
 
 ERROR, SEED = "error", "seed"
 
@@ -126,7 +127,7 @@ def _comparison(
     table = f'<table class="k8s-runs"><thead><tr>{head}</tr></thead><tbody>{"".join(rows)}</tbody></table>'
     yield div("scroll", table)
     if charts and charts[0].kind == AREA:
-        yield legend((swatch(one.colour), one.name) for one in charts[0].lines)
+        yield legend((symbol_svg(charts[0], one), one.name) for one in charts[0].lines)
 
 
 def _chart_cell(chart: Chart | None, top: float, end: float) -> str:

@@ -18,7 +18,7 @@ COLOURS: dict[str, tuple[str, str]] = {
     "hairline": ("#e7eaef", "#2c3038"),
     "ink": ("#1c2129", "#e8eaee"),
     "muted": ("#586171", "#a3abb8"),
-    "faint": ("#8b94a3", "#737c8a"),
+    "faint": ("#838c9b", "#737c8a"),
     "accent": ("#0072b2", "#56b4e9"),
     "actor": ("#5636e8", "#b3a6ff"),
     "off": ("#2b303c", "#07080a"),
@@ -45,6 +45,17 @@ COLOURS: dict[str, tuple[str, str]] = {
     "blue-line": ("#005a8d", "#4ba3d9"),
     "grey": ("#999999", "#8a8f98"),
     "grey-line": ("#6b7078", "#a3a8b0"),
+}
+
+#: The tokens that follow the user's palette where the system forces colours. The states keep their colours.
+_FORCED = {
+    **dict.fromkeys(("panel", "card", "well"), "Canvas"),
+    **dict.fromkeys(("ink", "muted"), "CanvasText"),
+    "accent": "LinkText",
+    **{
+        token: f"color-mix(in srgb,CanvasText {share}%,Canvas)"
+        for token, share in (("faint", 65), ("line", 45), ("track", 25), ("hairline", 15))
+    },
 }
 
 FONT = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', 'DejaVu Sans', sans-serif"
@@ -76,6 +87,9 @@ def theme_css(selector: str) -> str:
 
     The page's declared theme (JupyterLab, nbconvert, VS Code and marimo mark their bodies) overrides the system's
     setting, and the element's own ``data-theme`` overrides both.
+
+    Where the system forces colours, it sets the text, the surfaces and the theme, whatever the page declares. The
+    browser's own adjustment is off, because it removes the fills that show states and leaves SVG and canvas unchanged.
     """
     light, dark = variables("light"), variables("dark")
     marked_light = (
@@ -93,7 +107,16 @@ def theme_css(selector: str) -> str:
         f"@media (prefers-color-scheme:dark){{{selector}{{{dark}color-scheme:dark}}}}"
         f"{marked_light}{{{light}color-scheme:light}}"
         f"{marked_dark}{{{dark}color-scheme:dark}}"
+        f"@media (forced-colors:active){{{selector}{{forced-color-adjust:none}}"
+        f"{selector * 4}:not([data-theme]){{{_forced()}}}}}"
     )
+
+
+def _forced() -> str:
+    """Return the declarations for forced colours. The system's scheme chooses between a state's two colours."""
+    values = {token: f"light-dark({light},{dark})" for token, (light, dark) in COLOURS.items() if light != dark}
+    declared = "".join(f"--k8s-{token}:{value};" for token, value in (values | _FORCED).items())
+    return f"{declared}color-scheme:light dark;color:CanvasText"
 
 
 def report_css(rules: str) -> str:

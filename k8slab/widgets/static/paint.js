@@ -17,6 +17,8 @@ export class Painter {
   readColours() {
     const probe = document.createElement("span");
     probe.style.display = "none";
+    // Forced colours would turn every token into the colour of text.
+    probe.style.forcedColorAdjust = "none";
     this.root.appendChild(probe);
     this.colours = {};
     for (const token of LOOK.tokens) {

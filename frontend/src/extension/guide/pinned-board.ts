@@ -1,13 +1,18 @@
-// Pins a lesson's board and terminal above its cells in a window that is too narrow for the dock.
+// Pins a lesson's board and terminal in a window that is too narrow for the dock: above the cells, or beside them.
 
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
-import { type BoxLayout, BoxPanel, type Widget } from "@lumino/widgets";
+import { MessageLoop } from "@lumino/messaging";
+import { type BoxLayout, BoxPanel, Widget } from "@lumino/widgets";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Dock } from "../dock/dock";
 import { onShortcut, showShortcut } from "../notebook/shortcuts";
 
 export const PHONE = matchMedia("(width <= 760px)");
+/** A low window, such as a laptop's at 200% zoom, has no room above the cells. `guide.css` has the same queries. */
+const BESIDE = matchMedia("(width >= 640px) and (height <= 560px)");
+/** A window that is also narrow shows either the cells or the board. */
+const TINY = matchMedia("(width < 640px) and (height <= 450px)");
 
 /** On a phone, the board takes the place of the lesson's `bar`, which its button **Menu** shows. */
 export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
@@ -18,8 +23,9 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
     else if (own.terminal.parent === pinned) own.terminal.hide();
     pinned.toggleClass("is-closed", !hasBoard);
     pinned.toggleClass("has-terminal", hasTerminal);
-    BoxPanel.setStretch(own.board, hasTerminal && PHONE.matches ? 0 : 1);
+    BoxPanel.setStretch(own.board, hasTerminal && (PHONE.matches || BESIDE.matches) ? 0 : 1);
     own.board.fit();
+    panel.fit();
     terminal.ariaExpanded = String(hasTerminal);
     toggle.textContent = hasBoard ? _("Hide") : _("Show the board");
   };
@@ -57,6 +63,7 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   const fold = ({ target }: Event) => {
     if (
       !PHONE.matches ||
+      BESIDE.matches ||
       pinned.isHidden ||
       own.board.isHidden ||
       !(target as Element).closest(".cm-editor, .k8slab-answer-field input")
@@ -70,18 +77,22 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
     if (notebook === panel.content && isFolded && own.board.isHidden) show(true);
     isFolded = false;
   }, pinned);
-  own.board.node.querySelector(".k8slab-dock-tabs")?.addEventListener("click", () => PHONE.matches && show(true));
+  own.board.node.querySelector(".k8slab-dock-tabs")?.addEventListener("click", () => {
+    if (PHONE.matches || BESIDE.matches) show(true);
+  });
   pinned.hide();
-  (panel.layout as BoxLayout).insertWidget([...panel.children()].indexOf(panel.content), pinned);
   // `guide.css` sets the height, which also grows for an object's details.
-  const observer = new ResizeObserver(() => panel.fit());
+  const observer = new ResizeObserver(() => {
+    panel.fit();
+    if (!pinned.parent) MessageLoop.sendMessage(pinned, Widget.ResizeMessage.UnknownSize);
+  });
   observer.observe(pinned.node);
-  panel.disposed.connect(() => observer.disconnect());
 
   const arrange = () => {
+    place(panel, pinned);
     const isWanted = !dock.fits && Boolean(own.connection.models.board) && !panel.content.isHidden;
     if (isWanted === (own.board.parent === pinned)) return;
-    show(true);
+    show(!isWanted || !TINY.matches);
     pinned.setHidden(!isWanted);
     arrangeBar();
     if (isWanted) pinned.addWidget(own.board);
@@ -90,4 +101,30 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   };
   dock.changed.connect(arrange, pinned);
   own.connection.changed.connect(arrange, pinned);
+  const adapt = () => {
+    place(panel, pinned);
+    if (!pinned.isHidden) show(!TINY.matches);
+  };
+  for (const query of [BESIDE, TINY]) query.addEventListener("change", adapt);
+  panel.disposed.connect(() => {
+    for (const query of [BESIDE, TINY]) query.removeEventListener("change", adapt);
+    observer.disconnect();
+    pinned.dispose();
+  });
+  place(panel, pinned);
+}
+
+/** Put the board into the panel's layout, or beside it. That layout is one column, so CSS places a board beside it. */
+function place(panel: NotebookPanel, pinned: Widget): void {
+  const isBeside = BESIDE.matches && panel.isAttached;
+  if (isBeside ? pinned.hasClass("is-beside") : pinned.parent) return;
+  if (pinned.parent) pinned.parent = null;
+  else if (pinned.isAttached) Widget.detach(pinned);
+  pinned.toggleClass("is-beside", isBeside);
+  if (isBeside) Widget.attach(pinned, panel.node, panel.content.node);
+  else {
+    const layout = panel.layout as BoxLayout;
+    layout.insertWidget(layout.widgets.indexOf(panel.content), pinned);
+  }
+  panel.fit();
 }

@@ -39,6 +39,7 @@ article p { margin: .5rem 0 0; } figure { margin: .9rem 0 0; overflow-x: auto; b
 footer { margin-top: 2.5rem; font-size: .82rem; color: var(--soft); overflow-wrap: anywhere; }
 @media (max-width: 34rem) { body { margin: 1.2rem auto; padding: 0 .8rem; } article { padding: .6rem .7rem; }
         figure > * { min-width: 34rem; } }
+@media (forced-colors: active) { .bar { outline: 1px solid; } .bar div { background: Highlight; } }
 @media print { body { max-width: none; margin: 0; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
         article, tr, .columns { break-inside: avoid; } h2, h3, summary { break-after: avoid; } }
 """)

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from k8slab.explain.views.charts.model import BARS, STEP, Chart
+from k8slab.explain.views.charts.model import BARS, Chart
 from k8slab.explain.views.charts.plot import draw_plot, group_text, mark_groups
 from k8slab.explain.views.charts.static import unit_note
+from k8slab.explain.views.charts.symbols import WIDTH, symbol_svg
 from k8slab.explain.views.digraph import digraph
 from k8slab.explain.views.frame import fit, text_width
+from k8slab.explain.views.scores import letter
 from k8slab.explain.views.svg_page import MARGIN, SvgPage
 from k8slab.explain.views.theme import Theme
 
@@ -48,24 +50,32 @@ def _bars(page: SvgPage, chart: Chart) -> None:
     for index, (name, _score) in enumerate(chart.lines[0].points):
         page.text(MARGIN, page.y + 14, fit(name, _NAME - 8, 12))
         x: float = MARGIN + _NAME
-        for line in chart.lines:
+        for number, line in enumerate(chart.lines):
             width = scale * line.points[index][1]
-            page.rect(x, page.y, width, 20, line.colour)
+            _lettered(page, x, width, line.colour, number)
             x += width
         page.text(x + 8, page.y + 14, f"{totals[index]:g}", weight=600)
         page.y += 26
 
 
+def _lettered(page: SvgPage, x: float, width: float, colour: str, number: int) -> None:
+    """Draw a part of a bar, with the letter of its series if that fits."""
+    page.rect(x, page.y, width, 18, colour, "card")
+    if width >= 10:
+        ink = "on-dark" if colour == "blue" else "on-light"
+        page.text(x + width / 2, page.y + 13, letter(number), 11, ink, 600, "middle")
+
+
 def _legend(page: SvgPage, chart: Chart) -> None:
     x: float = MARGIN
-    for line in chart.lines:
-        width = 40 + text_width(line.name, 12)
+    for number, line in enumerate(chart.lines):
+        width = WIDTH + 22 + text_width(line.name, 12)
         if x > MARGIN and x + width > page.width:
             x, page.y = MARGIN, page.y + 18
-        if chart.kind == STEP:
-            page.line(x, page.y + 10, x + 18, page.y + 10, f"{line.colour}-line", 2, "5 4" * line.dashed)
+        if chart.kind == BARS:
+            _lettered(page, x, WIDTH, line.colour, number)
         else:
-            page.rect(x + 7, page.y + 4, 11, 11, line.colour, radius=3)
-        page.text(x + 24, page.y + 14, line.name)
+            page.add(symbol_svg(chart, line, page.theme, x, page.y + 4))
+        page.text(x + WIDTH + 6, page.y + 14, line.name)
         x += width
     page.y += 24

@@ -12,9 +12,12 @@ from plotly.subplots import make_subplots
 from k8slab.base.i18n import _
 from k8slab.explain.views.charts.model import AREA, BARS, DOTS, Chart, Line
 from k8slab.explain.views.charts.plot import mark_groups
+from k8slab.explain.views.charts.symbols import is_hatched, marker_of
 from k8slab.explain.views.theme import FONT, Theme, colour
 
 ROW = 230
+#: The fill patterns of stacked bars, in plotly's notation.
+_PATTERNS = ("", "/", ".", "\\", "-", "x", "|", "+")
 
 
 def figure(charts: Sequence[Chart], theme: Theme = "auto") -> go.Figure:
@@ -60,12 +63,18 @@ def _mark(made: go.Figure, chart: Chart, row: int, theme: Theme) -> None:
 def _trace(chart: Chart, line: Line, legend: str, theme: Theme) -> Any:
     xs, ys = [x for x, _ in line.points], [y for _, y in line.points]
     fill, stroke = colour(line.colour, theme), colour(f"{line.colour}-line", theme)
-    common = {"name": escape(line.name, quote=False), "legend": legend}
+    common: dict[str, Any] = {"name": escape(line.name, quote=False), "legend": legend}
+    shape = marker_of(chart, line)
+    marker = {"color": stroke, "size": 7, "symbol": shape.name if shape else None}
     if chart.kind == BARS:
-        return go.Bar(x=xs, y=ys, marker={"color": fill}, **common)
+        pattern = _PATTERNS[chart.lines.index(line) % len(_PATTERNS)]
+        return go.Bar(x=xs, y=ys, marker={"color": fill, "pattern": {"shape": pattern}}, **common)
     if chart.kind == DOTS:
-        return go.Scatter(x=xs, y=ys, mode="markers", marker={"color": stroke, "size": 6}, cliponaxis=False, **common)
+        return go.Scatter(x=xs, y=ys, mode="markers", marker=marker, cliponaxis=False, **common)
     if chart.kind == AREA:
+        if is_hatched(chart, line):
+            common["fillpattern"] = {"shape": "/", "bgcolor": fill, "fgcolor": colour("on-light", theme)}
         return go.Scatter(x=xs, y=ys, stackgroup=legend, fillcolor=fill, line={"shape": "hv", "width": 0}, **common)
     style = {"color": stroke, "shape": "hv", "width": 2, "dash": "dash" if line.dashed else "solid"}
-    return go.Scatter(x=[*xs, chart.end], y=[*ys, *ys[-1:]], mode="lines", line=style, **common)
+    mode, marker = "lines+markers" if shape else "lines", {**marker, "maxdisplayed": 6}
+    return go.Scatter(x=[*xs, chart.end], y=[*ys, *ys[-1:]], mode=mode, line=style, marker=marker, **common)

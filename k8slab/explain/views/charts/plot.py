@@ -10,9 +10,10 @@ from collections.abc import Iterator, Sequence
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
-from k8slab.explain.views.charts.model import AREA, DOTS, STEP, Chart, Line, Mark
+from k8slab.explain.views.charts.model import AREA, DOTS, Chart, Mark
+from k8slab.explain.views.charts.symbols import WIDTH, hatching, is_hatched, marker_of, marker_svg, symbol_svg
 from k8slab.explain.views.frame import Svg, details, esc, text_width
-from k8slab.explain.views.panel import div, legend, span, swatch
+from k8slab.explain.views.panel import div, legend, span
 from k8slab.explain.views.theme import Theme, colour
 
 #: The pixel heights of the margin above the plot (for mark numbers), the plot and the margin below (for times), and the
@@ -24,11 +25,12 @@ _CLOSE = 0.075
 _NAMED = 3
 #: A legend of marks that is wider than this many pixels, about two lines in a notebook, is folded.
 _UNFOLDED = 1000
+#: A line that needs a marker shows it this many times.
+_MARKERS = 3
 
 CSS = """
 .k8s-plot{padding:0 22px 0 46px}
 .k8s-plot>svg{display:block;width:100%;height:168px;margin:0;overflow:visible}
-.k8s-dash{display:inline-block;width:18px;margin-right:6px;border-top:2px solid;vertical-align:3px}
 .k8s-flag{display:inline-block;min-width:17px;margin-right:5px;border:1px solid;border-radius:9px;font-size:11px;
  line-height:15px;text-align:center}
 @container (max-width:520px){
@@ -44,7 +46,7 @@ def plot_html(chart: Chart, cursor: float | None = None, bands: Sequence[tuple[f
     """
     label = _("{title}, in {unit}").format(title=chart.title, unit=_(chart.unit))
     svg = f'<svg role="img" aria-label="{esc(label)}" font-size="11">{"".join(_plot(chart, cursor, bands))}</svg>'
-    entries = [(_symbol(chart, line), line.name) for line in chart.lines]
+    entries = [(symbol_svg(chart, line), line.name) for line in chart.lines]
     if bands:
         entries.append((span("swatch", "", style="background:var(--k8s-vermillion);opacity:.25"), _("too few ready")))
     return div("plot", svg) + legend(entries)
@@ -57,8 +59,8 @@ def plot_svg(chart: Chart, width: float = 960) -> str:
     svg.text(16, 26, f"{chart.title} ({_(chart.unit)})", 14, weight=600)
     bottom = draw_plot(svg, chart._replace(marks=()), 36)
     for index, line in enumerate(chart.lines):
-        svg.rect(62 + 120 * index, bottom + 4, 11, 11, line.colour, radius=3)
-        svg.text(79 + 120 * index, bottom + 14, line.name)
+        svg.add(symbol_svg(chart, line, x=62 + 120 * index, y=bottom + 4))
+        svg.text(68 + WIDTH + 120 * index, bottom + 14, line.name)
     return svg.render(chart.title)
 
 
@@ -140,13 +142,6 @@ def _time(time: float) -> str:
     return format_duration(round(time * 10) * SECOND // 10) if time >= 0.05 else "0s"
 
 
-def _symbol(chart: Chart, line: Line) -> str:
-    if chart.kind != STEP:
-        return swatch(line.colour)
-    style = "dashed" if line.dashed else "solid"
-    return span("dash", "", style=f"border-top-style:{style};color:var(--k8s-{line.colour}-line)")
-
-
 def _share(chart: Chart, time: float) -> float:
     return min(max((time - chart.begin) / (chart.end - chart.begin), 0), 1)
 
@@ -173,6 +168,7 @@ def _plot(
     yield f'<svg y="{_TOP}" width="100%" height="{_PLOT}" {box} style="height:{_PLOT}px" fill="none">'
     yield from (_areas if chart.kind == AREA else _lines)(chart, values[-1], theme)
     yield "</svg>"
+    yield from _markers(chart, values[-1], theme)
     yield from _marks(chart, theme)
     if cursor is not None and chart.begin <= cursor < chart.end:
         x = f"{_share(chart, cursor):.2%}"
@@ -191,9 +187,27 @@ def _marks(chart: Chart, theme: Theme) -> Iterator[str]:
         yield f'<text x="{x}" y="14" text-anchor="middle" fill="{ink}">{index}</text></g>'
 
 
+def _markers(chart: Chart, top: float, theme: Theme) -> Iterator[str]:
+    """Yield the markers on the lines, and those that replace round dots. They are outside the stretched coordinates."""
+    for index, line in enumerate(chart.lines):
+        marker = marker_of(chart, line)
+        if marker is None or not line.points or (chart.kind == DOTS and not line.dashed):
+            continue
+        points = list(line.points)
+        if chart.kind != DOTS:
+            # Each line has its markers at other times, so that lines with equal values all show theirs.
+            start, phase = max(chart.begin, line.points[0][0]), (index + 0.5) / len(chart.lines)
+            times = [start + max(0, chart.end - start) * (turn + phase) / _MARKERS for turn in range(_MARKERS)]
+            points = [(time, [y for x, y in line.points if x <= time][-1]) for time in times]
+        for x, y in dict.fromkeys((f"{_share(chart, x):.1%}", _TOP + _PLOT * (1 - y / top)) for x, y in points):
+            yield marker_svg(marker, x, y, line, theme)
+
+
 def _lines(chart: Chart, top: float, theme: Theme = "auto") -> Iterator[str]:
     for line in chart.lines:
         points = [(f"{_WIDE * _share(chart, x):.1f}", f"{_PLOT * (1 - y / top):.1f}") for x, y in line.points]
+        if chart.kind == DOTS and line.dashed:
+            continue
         if chart.kind == DOTS:
             path, style = "".join(f"M{x} {y}h.01" for x, y in points), 'stroke-width="6" stroke-linecap="round"'
         else:
@@ -216,4 +230,6 @@ def _areas(chart: Chart, top: float, theme: Theme = "auto") -> Iterator[str]:
         if xs:
             fill = colour(line.colour, theme)
             yield f'<path d="M{xs[0]:.1f} {floors[0]:.1f}{forward}{back}z" fill="{fill}" opacity=".8"/>'
+        if is_hatched(chart, line):
+            yield hatching(zip(xs, xs[1:], tops, floors, strict=False), theme)
         floors = tops

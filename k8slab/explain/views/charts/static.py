@@ -11,7 +11,7 @@ from k8slab.explain.views.charts import plot
 from k8slab.explain.views.charts.model import AREA, BARS, Chart, Line, thin
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import columns, table
-from k8slab.explain.views.panel import bold, heading, legend, line, panel, swatch, tables
+from k8slab.explain.views.panel import bold, heading, line, panel, tables
 from k8slab.explain.views.theme import Theme
 
 EMPTY = N_("Nothing to chart yet. Create a Deployment or start lab.traffic(...), then let time pass.")
@@ -86,4 +86,4 @@ def _bars(chart: Chart) -> Iterator[str]:
     for index, (node, _score) in enumerate(chart.lines[0].points):
         values = {one.name: one.points[index][1] for one in chart.lines}
         yield scores.score_row(node, values, colours, max(totals), bold(f"{totals[index]:g}"))
-    yield legend((swatch(colour), name) for name, colour in colours.items())
+    yield scores.score_legend((colour, name) for name, colour in colours.items())

@@ -30,8 +30,13 @@ CSS = f"""
 .k8s-track>*{{position:absolute;white-space:nowrap;font-size:11px}}
 .k8s-period{{top:3px;height:20px;min-width:4px;border-radius:3px;line-height:20px;text-align:center}}
 .k8s-state{{background:color-mix(in srgb,var(--tone) 45%,var(--k8s-card))}}
-.k8s-state.k8s-idle{{background:repeating-linear-gradient(135deg,
+.k8s-state.k8s-idle{{background:repeating-linear-gradient(var(--slant,135deg),
  color-mix(in srgb,var(--tone) 38%,var(--k8s-card)) 0 3px,color-mix(in srgb,var(--tone) 12%,var(--k8s-card)) 3px 7px)}}
+.k8s-state.k8s-mirrored{{--slant:45deg}}
+.k8s-state.k8s-framed{{box-shadow:inset 0 0 0 2px var(--tone)}}
+.k8s-state.k8s-ruled{{box-shadow:inset 0 -3px var(--k8s-muted)}}
+.k8s-state.k8s-dotted{{background-image:radial-gradient(var(--k8s-card) 1.3px,#0000 1.6px);background-size:5px 5px}}
+.k8s-state.k8s-barred{{background-image:repeating-linear-gradient(90deg,#0000 0 3px,var(--k8s-card) 3px 5px)}}
 .k8s-state.k8s-solid{{background:var(--k8s-vermillion-line);color:var(--k8s-card)}}
 .k8s-exit{{top:0;width:3px;height:26px;margin-left:-1px;border-radius:2px;background:var(--tone)}}
 .k8s-failure{{top:25px;width:8px;height:7px;margin-left:-4px;background:var(--k8s-vermillion-line);
@@ -109,14 +114,14 @@ def _looks() -> dict[str, tuple[str, str, str]]:
     """Return the colour, class and name of each state."""
     return {
         WAITING: ("grey", "idle", _("waiting")),
-        INIT: ("sky", "", _("running")),
-        STARTED: ("orange", "", _("not ready")),
+        INIT: ("sky", "ruled", _("running")),
+        STARTED: ("orange", "dotted", _("not ready")),
         READY: ("green", "", _("ready")),
-        BACK_OFF: ("vermillion", "idle", _("back-off")),
+        BACK_OFF: ("vermillion", "idle mirrored", _("back-off")),
         BLOCKED: ("vermillion", "solid", _("cannot start")),
-        PRE_STOP: ("blue", "", PRE_STOP),
-        SIGTERM: ("purple", "", _("after SIGTERM")),
-        "grace": ("purple", "idle", _("time until SIGKILL")),
+        PRE_STOP: ("blue", "framed", PRE_STOP),
+        SIGTERM: ("purple", "barred", _("after SIGTERM")),
+        "grace": ("purple", "idle framed", _("time until SIGKILL")),
     }
 
 
