@@ -178,7 +178,7 @@ export class Picture {
     this.shapes.draw([...shown, ...marksOf(shapes, wrong, false), ...marksOf(shapes, right, true)]);
   }
 
-  /** Scroll as little as possible to the answer, the choices or what changes. If that is too tall, its top is shown. */
+  /** Scroll to the answer, the choices or what changes. If that is too tall, its top is shown. */
   private reveal(behavior: ScrollBehavior): void {
     const right = this.present.find(({ target }) => target === this.marked.right);
     const answer = right && [right.y - MARGIN, right.y + right.height + 2 * MARGIN];
@@ -186,6 +186,8 @@ export class Picture {
     if (!focus) return;
     const { scrollTop, clientHeight } = this.element;
     const [top, bottom] = [focus[0] * this.scale - MARGIN, focus[1] * this.scale + MARGIN];
-    this.element.scrollTo({ top: Math.min(top, Math.max(scrollTop, bottom - clientHeight)), behavior });
+    // The actors are at the top, so the picture starts there whenever it can.
+    const start = bottom <= clientHeight ? 0 : Math.max(scrollTop, bottom - clientHeight);
+    this.element.scrollTo({ top: Math.min(top, start), behavior });
   }
 }

@@ -29,8 +29,8 @@ const PAUSE = 1500;
 const PER_CHARACTER = 50;
 /** From this width in pixels on, the caption is beside the narrow form, which then gets the whole height. */
 const BESIDE_FROM = 660;
-/** Below this height in pixels, as above a lesson on a phone, a lesson's what-if fills the window. */
-const WHAT_IF_FROM = 320;
+/** Below this height in pixels, as on a phone or at 200% zoom, a lesson's what-if fills the window. */
+const WHAT_IF_FROM = 400;
 
 export class StepThrough {
   /** Its place on the page, which keeps its height while the walkthrough fills the window. */
