@@ -297,8 +297,8 @@ dns:
     right: [{warehouse | grep title: warehouse.svc.cluster.local. | wc -l}]
     wrong: [[{stock.warehouse: "web/?stock.warehouse"}, No request]]
   trailing-dot:
-    right: ['path = lab.packet("pod/client", "example.com.:80")']
-    wrong: [[{pod/client: node/worker-1}, pod/client, with a dot]]
+    right: ['path = lab.packet("pod/client", "example.com.:80")', {"http://": ""}]
+    wrong: [[{"client -- wget -T 3 -qO-": "deployment/web -- curl -s"}, Pod `client`, with a dot]]
   edit:
     wrong: [[{cache 10/: cache 10/; s/errors/errorsi/}, cannot resolve]]
   scale-up:
@@ -308,8 +308,8 @@ pod-network:
     right: [kubectl get ds -A -o json]
     wrong: [[kubectl get serviceaccounts -n kube-system, get daemonsets, -n]]
   trace-broken:
-    right: [{far_ip: 'f"http://{far_ip}/"'}]
-    wrong: [[{pod/client: pod/near}, not the request, quotes]]
+    right: ["kubectl exec pod/client -- traceroute -n 10.244.2.2", "kubectl exec client -- wget -T 3 -qO- 10.244.2.2"]
+    wrong: [["kubectl exec client -- traceroute -m 3 192.168.0.12", not the request]]
   direct:
     right:
     - "kubectl exec pod/client -- wget -O- 10.244.2.2"
@@ -435,11 +435,8 @@ high-availability:
     - [{":30080": ""}, node port is, name of the Service]
   leases:
     right: [kubectl get lease -A]
-  two-sites:
-    right:
-    - {"\"a\", \"c\"": "\"c\", \"a\""}
-    wrong:
-    - [{"\"b\", \"d\"": "\"a\", \"b\""}, "Exactly four"]
+  stored-by:
+    right: [{"a, b": b and a}]
 images:
   greeter:
     right: [{'"echo"': '"/bin/echo"'}]
@@ -648,8 +645,8 @@ service-forwarding:
     right: [{service web: svc/web --type=merge}]
     wrong: [[{'"Local"': '"Local", "internalTrafficPolicy": "Local"'}, inside the cluster]]
   dropped:
-    right: [{"http://": ""}]
-    wrong: [[{internet: pod/client}, from `internet`], [{":30080": ""}, port 30080]]
+    right: [{"http://": ""}, "wget -T 3 -qO- worker-1:30080"]
+    wrong: [[{":30080": ""}, port 30080]]
   outside:
     right:
     - {"http://": ""}

@@ -19,7 +19,7 @@ external:
 - says: three failed lookups
   output: NXDOMAIN
   times: 3
-task-trailing-dot:
+given-one-lookup:
 - says: because it has only four dots
   probe: a_name_with_four_dots_is_searched
 - says: skips the search

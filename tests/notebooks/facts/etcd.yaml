@@ -31,7 +31,7 @@ restored:
   output: 'Deployment blog: deleted'
 lost-update:
 - says: Apples cost 4 again
-  output: '''apple'': ''4'', ''pear'': ''5'''
+  output: '"apple":"4","pear":"5"'
 changed-back:
 - says: It is rejected, because this object has a newer version
   output: Error from server \(Conflict\)

@@ -38,12 +38,12 @@ partition:
   output: y\(1\)
   times: 1
   once: true
-task-heal:
+given-heal:
 - says: '`y` is gone'
   output: ·\(1\) x\(1\) ·\(2\) z\(2\)
   times: 3
   once: true
-task-two-sites:
+given-two-sites:
 - says: Neither side, because each has only two members
   output: (?m)^[a-d] +(follower|candidate) .* 1$
   times: 4

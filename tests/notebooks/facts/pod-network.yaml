@@ -23,7 +23,7 @@ half:
   output: 1,000 requests, (4[5-9]|5[0-4])\d lost
 task-trace-broken:
 - says: test each Pod directly
-  output: The request does not arrive
+  output: '(?m)^ 1 .*10\.244\.1\.1.*\n 2 +\* +\* +\*'
 task-restore:
 - says: all requests succeed again
   output: none lost

@@ -34,7 +34,7 @@ masquerade:
   output: (?s)30080 -j KUBE-EXT.*-j KUBE-MARK-MASQ.*-j MASQUERADE
 task-dropped:
 - says: '`worker-1` drops the packet'
-  output: node/worker-1 +drop
+  output: Connection timed out
 - says: Connections to the cluster IP are not affected
   probe: the_cluster_ip_still_works
 - says: gets a `healthCheckNodePort`

@@ -6,12 +6,12 @@ import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
 import { languageOf } from "../notebook/cell-language";
 import { ANSWER, isTask } from "./answer-line";
-import { type Label, labelOf } from "./line-labels";
+import { type Label, labelOf, type Variables } from "./line-labels";
 
 /** What a cell folds. Only the `given` lines get labels, because the learner's own lines must stay editable. */
 export interface Folding {
   given: string[];
-  forks: string[];
+  variables: Variables;
 }
 
 interface Span {
@@ -82,13 +82,12 @@ function foldsOf(state: EditorState): Fold[] {
   for (let number = 1; number <= doc.lines; number++) {
     const { from, to, text } = doc.line(number);
     if (last && from >= last.from) break;
-    const label = labelOf(text, options.forks);
-    const start = text.slice(0, label?.kept?.from);
+    const label = labelOf(text, options.given, options.variables);
     // A manifest has line numbers for the errors, and they would start at 2 if its first line were hidden.
     if (number === 1 && HIDDEN.test(text) && languageOf(doc.toString()) === "yaml")
       folds.push({ from, to, label: { text: _("Manifest:") } });
     else if ((number <= 2 && HIDDEN.test(text)) || (ANSWER.test(text) && isTask(doc))) folds.push({ from, to });
-    else if (label && options.given.some((line) => line.startsWith(start))) folds.push({ from, to, label });
+    else if (label) folds.push({ from, to, label });
   }
   return last ? [...folds, last] : folds;
 }

@@ -7,6 +7,8 @@ import { courseMetadata, forEachCodeCell } from "../notebook/notebooks";
 import { sourceOf } from "../workbench/cells";
 import { addAnswerField } from "./answer-field";
 import { setFolding } from "./folded-lines";
+import { variablesIn, withOpenTarget } from "./line-labels";
+import { labelAnswer } from "./shown-answer";
 import { ORIGINAL } from "./steps";
 
 /** The class of a notebook whose cells are folded. */
@@ -29,18 +31,29 @@ export class PlainCells {
     const stored = panel.model?.getMetadata(ORIGINAL);
     const released: { id: string; source: string }[] = Array.isArray(stored) ? stored : [];
     const sources = panel.content.widgets.map(sourceOf).join("\n");
-    const forks = [...sources.matchAll(/^(\w+) = lab\.fork\(/gm)].map((found) => found[1]);
+    const variables = variablesIn(sources);
+    // The event does not bubble, and Jupyter replaces a cell's output for each attempt.
+    panel.content.node.addEventListener(
+      "toggle",
+      ({ target }) => {
+        const cell = panel.content.widgets.find(({ node }) => node.contains(target as Node));
+        if (cell && !teachesPython(cell, panel)) labelAnswer(target as HTMLElement, variables);
+      },
+      true,
+    );
     forEachCodeCell(panel.content, async (cell) => {
       const source = released.length ? released.find((one) => one?.id === cell.model.id)?.source : sourceOf(cell);
+      const isChallenge = cell.model.getMetadata("tags")?.includes("challenge");
       const given = String(source ?? "")
         .split("\n")
-        .filter((line) => !teachesPython(cell, panel) || line.startsWith("%%"));
+        .filter((line) => !teachesPython(cell, panel) || line.startsWith("%%"))
+        .map((line) => (isChallenge ? withOpenTarget(line) : line));
       await cell.ready;
       if (cell.isDisposed) return;
       const updateField = addAnswerField(cell, () => submit(cell));
       const update = () => {
         const { editor } = cell.editor as CodeMirrorEditor;
-        editor.dispatch({ effects: setFolding.of(this.isFolded ? { given, forks } : null) });
+        editor.dispatch({ effects: setFolding.of(this.isFolded ? { given, variables } : null) });
         updateField?.();
       };
       this.updates.set(cell, update);

@@ -35,7 +35,7 @@ owner:
     ask: Which kind of object owns the `kube-proxy` Pods in `kube-system`?
 
 resume:
-  hint: It takes one argument, the controller's name in quotes, like `lab.faults.pause` above.
+  hint: The cell that paused the controller shows its name.
   answer: |
     lab.faults.resume("replicaset-controller")
     lab.run("15s")
@@ -46,10 +46,10 @@ resume:
     hint: '{found} of 4 Pods are ready.'
     causes:
     - cell: source
-      lacks: '["'']replicaset-controller["'']'
-      hint: Pass the name of the paused controller, in quotes.
+      lacks: replicaset-controller
+      hint: Write the full name of the controller that was paused.
     wrong:
-      '"replicaset-controller"': replicaset-controller
+      replicaset-controller: deployment-controller
 
 quota:
   hint: '`spec.hard` maps the name of each resource to its limit.'

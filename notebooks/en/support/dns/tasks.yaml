@@ -27,19 +27,21 @@ names:
       warehouse: name
 
 trailing-dot:
-  hint: Copy the last `lab.packet` call. One more character at the end of the host name makes it fully qualified.
-  answer: lab.packet("pod/client", "http://example.com.")
+  hint: Use `kubectl exec` and `wget`, as for `stock`. One more character at the end of the host name makes it fully qualified.
+  answer: kubectl exec client -- wget -T 3 -qO- http://example.com.
   checks:
-  - sent: packet
+  - sent: http
     has: '^pod/default/client example\.com\.:'
-    hint: Use `lab.packet` to trace a request from `pod/client` to `example.com`, with only one lookup.
+    or:
+      sent: packet
+      has: '^pod/default/client example\.com\.:'
+    hint: Send a request from the Pod `client` to `example.com`, with only one lookup.
     causes:
     - cell: source
       lacks: \.com\.
       hint: End the name with a dot.
     wrong:
       com.: com
-
 edit:
   hint: In vim, type `/cache` and press Enter. Press `i` and change the number. Then press `Esc`, type `:wq` and press Enter.
   answer: kubectl get configmap coredns -n kube-system -o yaml | sed 's/cache 30/cache 10/' | kubectl replace -f -
@@ -143,7 +145,7 @@ search-domain:
     vary: {stock: name, warehouse: name}
 
 by-name:
-  hint: '`lab.packet("pod/client", "http://web")` shows each step. Does the client get an IP address for the name?'
+  hint: 'Send the request with `kubectl exec` and `wget`, and read the error. Does the client get an IP address for the name?'
   answer: |
     kubectl exec client -- wget -T 3 -qO- http://web
     # Answer: lookup

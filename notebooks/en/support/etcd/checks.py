@@ -11,8 +11,7 @@ def as_it_was(case):
     case.expect(
         found is not None,
         "there is no ConfigMap named prices in the namespace default",
-        hint='Read the old prices with `lab.etcd.get("/registry/configmaps/default/prices", revision=...).data`. '
-        "Then use `kubectl create configmap`.",
+        hint="Read the old prices at the revision before the deletion. Then use `kubectl create configmap`.",
     )
     prices = found.data or {}
     wrong = sorted(name for name in {*LAST, *prices} if prices.get(name) != LAST.get(name))

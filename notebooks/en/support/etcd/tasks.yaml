@@ -16,7 +16,7 @@ prices:
       pear=2: pear:2
 
 then:
-  hint: An earlier cell saved `lab.etcd.revision` in a variable. Write that variable's name, without quotes.
+  hint: The output of the first task ends with the revision at that time. Write its number.
   answer: lab.etcd.get("/registry/configmaps/default/prices", revision=before).data
   checks:
   - python: result["apple"]
@@ -24,13 +24,13 @@ then:
     or:
       python: result.data["apple"]
       is: 3
-    hint: This is not the old price. The variable `before` holds the saved revision.
+    hint: This is not the old price. Use the revision that the first task showed.
     causes:
     - cell: source
       has: '["'']before'
-      hint: Pass the variable `before`, without quotes.
+      hint: Write `before` without quotes.
     wrong:
-      =before: =lab.etcd.revision
+      =before: =1
 
 resource-version:
   find:

@@ -2,7 +2,7 @@
 
 from k8slab.course import check
 
-RECOVER = '`lab.recover_node("NAME")` restores the power to a node.'
+RECOVER = "To restore the power of a node, select it on the board and press Power on."
 
 
 @check("As many control plane nodes as possible are off, including the first leader", answers=("journal",))
@@ -13,7 +13,7 @@ def as_many_as_possible(case):
     case.expect(
         "control-plane-1" in off,
         "control-plane-1, the first leader, is still running",
-        hint='Run `lab.fail_node("control-plane-1")`.',
+        hint="Select control-plane-1 on the board, and press Power off.",
     )
     case.expect(len(off) >= 2, "the cluster tolerates another failure", hint="What is the quorum of five members?")
     case.expect(len(off) == 2, f"{len(off)} of 5 members are off, which is too many", hint=RECOVER)

@@ -19,7 +19,7 @@ shop:
     hint: Later cells need what the other lines of this cell create. Keep them as they were.
 
 outage:
-  hint: '`lab.fail_node` takes the node''s name in quotes.'
+  hint: The board and `kubectl get nodes` show the names of the nodes.
   answer: |
     lab.fail_node("control-plane-1")
     lab.run("10m")
@@ -83,7 +83,7 @@ lease-duration:
     # Answer: 15
 
 first-failure:
-  hint: The output of `lab.etcd` above shows which member is the leader. Write the name of its node.
+  hint: The table of etcd's members above shows which one is the leader. Write the name of its node.
   answer: |
     lab.fail_node("control-plane-1")
     kubectl scale deployment shop --replicas=3
@@ -93,7 +93,7 @@ first-failure:
   wait: 0s
   checks:
   - python: '[name for name, kubelet in lab.cluster.kubelets.items() if not kubelet.powered] == ["control-plane-1"]'
-    hint: Cut the power to the leader only. `lab.etcd` above names its node.
+    hint: Cut the power to the leader only. The table of etcd's members above names its node.
     wrong:
       control-plane-1: control-plane-3
 
@@ -113,7 +113,7 @@ active-scheduler:
       lab.run("1m")
 
 recover:
-  hint: '`lab.recover_node` takes the node''s name in quotes.'
+  hint: It was etcd's first leader.
   answer: |
     lab.recover_node("control-plane-1")
     lab.run("6m")
@@ -133,7 +133,15 @@ recover:
     wrong:
       plane-1: plane-2
 
+lost-write:
+  find:
+    python: '[value for value in "xyz" if f" {value}(" not in repr(ring)]'
+    wrong: x
+  hint: Compare the column `LOG` with the three values that were written, `x`, `y` and `z`.
+  answer: |
+    # Answer: y
 heal:
+  retired: true
   hint: Write the value, and deliver the pending messages, as the cell above did for `x`.
   answer: |
     ring.run(60)
@@ -147,7 +155,15 @@ heal:
     wrong:
       .write("z"): ''
 
+stored-by:
+  find:
+    python: '[member.name for member in sites.members if any(value == "x" for _term, value in member.log)]'
+    wrong: c, d
+  hint: Read the column `LOG`. A member can store a value that is not committed.
+  answer: |
+    # Answer: a, b
 two-sites:
+  retired: true
   hint: '`sites.cut` cuts the link between two members. Each member has a link to every other.'
   answer: |
     sites = lab.etcd.ring(4)

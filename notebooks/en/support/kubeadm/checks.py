@@ -17,5 +17,5 @@ def tolerates_a_failure(case):
     case.expect(
         lab.kubectl("create configmap proof", server="control-plane-3", echo=False).exit_code == 0,
         "without control-plane-1, the API server on control-plane-3 does not accept writes",
-        hint="`lab.etcd` must show three running members. Run `lab = lesson.lab()` to start again.",
+        hint="etcd must have three running members. Reset the cluster to start again.",
     )

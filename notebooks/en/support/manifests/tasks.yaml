@@ -178,7 +178,7 @@ fix:
     wrong: kubectl delete deployment blog
   - get: deployment/blog .spec.template.spec.containers[0].image
     image: nginx:1.29
-    hint: The Deployment's image is `{found}`. `lab.diagnose()` shows the command that corrects it.
+    hint: The Deployment's image is `{found}`. The diagnosis above shows the command that corrects it.
     wrong: kubectl delete pods -l app=blog
   - python: observe.rolled_out(lab, "blog") and observe.deployed(lab, "blog")
     hint: '`blog` needs at least one Pod, and all its Pods must be ready.'

@@ -118,7 +118,7 @@ release:
     hint: Deleting a Node object does not delete its machine. Leave that to the autoscaler.
   - python: >-
       observe.eventually(lab, lambda: not observe.find(lab, "nodes", "pool-2", None), 900)
-    hint: '`pool-2` stays. `lab.why("node/pool-2")` gives the reason.'
+    hint: '`pool-2` stays. Select it on the board: its tab Why gives the reason.'
     wrong: {delete pod preview: cordon pool-2}
   - python: all(observe.deployed(lab, name) for name in ("shop", "mailer", "search")) and observe.find(lab, "poddisruptionbudgets", "search")
     hint: Keep the three Deployments and the budget.

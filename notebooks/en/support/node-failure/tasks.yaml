@@ -10,9 +10,9 @@ orders:
       /data/orders: /orders
 
 fail:
-  hint: Pass the variable itself, without quotes. In quotes, Python would read it as a string, not as a variable.
+  hint: The column `NODE` of `kubectl get pods -o wide` shows where `db-0` runs.
   answer: |
-    lab.fail_node(node)
+    lab.fail_node("worker-1")
     lab.run("30s")
     kubectl get nodes
     lab.run("40s")
@@ -25,9 +25,9 @@ fail:
     causes:
     - cell: source
       has: '["'']node["'']'
-      hint: Pass the variable `node`, without quotes.
+      hint: Write the name of the node on which `db-0` runs.
     wrong:
-      (node): ("node")
+      worker-1: worker-2
 
 ready-condition:
   find:
@@ -77,9 +77,8 @@ why-waiting:
       image: ^Failed$
       volume: FailedAttachVolume|FailedMount
     wrong: image
-  hint: '`what_if.kubectl("describe pod db-0")` lists the Pod''s events at the end.'
+  hint: The output of `kubectl describe` above ends with the Pod's events. Read the warning.
   answer: |
-    what_if.kubectl("describe pod db-0 | tail -4")
     # Answer: volume
 
 out-of-service:
@@ -135,7 +134,7 @@ recover:
       - worker-3
 
 long-partition:
-  hint: Use `faults.cut_link` and `run` on `what_if`, as in the previous experiment, but do not heal the link.
+  hint: Add the two waiting periods, and round up to whole minutes.
   answer: |
     what_if = lab.fork()
     what_if.faults.cut_link("worker-3", "control-plane-1")
@@ -145,7 +144,7 @@ long-partition:
   wait: 0s
   checks:
   - python: any(pod.spec.nodeName == "worker-3" and pod.metadata.deletionTimestamp for pod in what_if.list("pods"))
-    hint: On the fork, the `web` Pod on `worker-3` is not `Terminating`. The link must stay cut for ten minutes.
+    hint: On the fork, the `web` Pod on `worker-3` is not `Terminating`. The link must stay cut for longer than both waiting periods together.
     wrong:
       '"10m"': '"10s"'
   - python: what_if.cluster.kubelets["worker-3"].powered

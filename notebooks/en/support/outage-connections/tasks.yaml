@@ -59,9 +59,7 @@ busy-pods:
   hint: Find the busy Pods in `kubectl get pods -o wide`, and compare their columns with those of the others.
   answer: |
     kubectl get pods -o wide
-    lab.diagnose()
     # Answer: age
-  done: '`lab.diagnose()` gives you the lab''s own analysis of this outage.'
 
 limit:
   hint: '`kubectl set env` takes the object, and then `NAME=VALUE`.'

@@ -55,9 +55,7 @@ warnings:
   hint: '`kubectl get events` has a column `TYPE`.'
   answer: |
     kubectl get events --field-selector type=Warning
-    lab.diagnose()
     # Answer: 0
-  done: '`lab.diagnose()` gives you the lab''s own analysis of this outage.'
 
 limit:
   hint: '`kubectl set resources` takes `--limits=RESOURCE=AMOUNT`. Leave out `--requests`.'
@@ -102,7 +100,7 @@ sweep:
     hint: The sweep did not finish. Change only the blank.
 
 at-night:
-  hint: Start from the value of `burst`. Each pair is `TIME=RATE`.
+  hint: Start from the traffic pattern `burst`. Each pair is `TIME=RATE`.
   answer: |
     lab = lab.fork(at="30s")
     lab.run("5s")

@@ -11,7 +11,7 @@ def reaches_payments(case, name):
     case.expect(
         not waiting,
         f"these Deployments have no ready Pod: {', '.join(waiting)}",
-        hint="The cluster needs a network plugin. Run one of the two commands in the table.",
+        hint="The cluster needs a network plugin. Install one of the two in the table.",
     )
     return lab.kubectl(f"exec deploy/{name} -- curl -sS -m 3 http://payments", echo=False).exit_code == 0
 
@@ -26,5 +26,5 @@ def enforced(case):
     case.expect(
         not reaches_payments(case, "blog"),
         "blog gets a response, despite the NetworkPolicy",
-        hint="This plugin does not enforce it. Run the cell with `lab = lesson.lab()` again, and choose the other one.",
+        hint="This plugin does not enforce it. Reset the cluster, and choose the other one.",
     )

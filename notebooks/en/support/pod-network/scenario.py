@@ -1,6 +1,6 @@
 """A cluster just after `kubeadm join`: it has three applications and a NetworkPolicy, but no network plugin."""
 
-from k8slab import Lab
+from k8slab import Lab, plugin_manifest
 
 KUBERNETES = "v1.37.2"
 
@@ -27,5 +27,7 @@ def scenario(seed):
         lab.kubectl(f"create deployment {name} --image=nginx:1.29", echo=False)
     lab.kubectl("expose deployment payments --port=80", echo=False)
     lab.apply(POLICY, echo=False)
+    for plugin, network in (("flannel", "vxlan"), ("kindnet", "routes")):
+        lab.faults.write_file("control-plane-1", f"/root/cni/{plugin}.yaml", plugin_manifest(network))
     lab.run("1m")
     return lab

@@ -146,23 +146,19 @@ plugin:
     ask: Network plugins usually run one Pod on every node. List the workloads of that kind in `kube-system`.
 
 trace-broken:
-  hint: Use `lab.packet(SOURCE, TARGET)`, as before the route was removed. The variable `far_ip` still holds the address of `far`.
-  answer: lab.packet("pod/client", far_ip)
+  hint: '`kubectl get pods -o wide` shows the address of `far`. `kubectl exec POD -- COMMAND` runs a command in a Pod.'
+  answer: kubectl exec client -- traceroute -m 3 $(kubectl get pod far -o jsonpath={.status.podIP})
+  wait: 0s
   checks:
-  - python: '"pod/default/client " + lab.get("pod/far").status.podIP + ":" in attempt.sent("packet")'
+  - python: '"exec default client" in attempt.sent("api") and "(" + lab.get("pod/far").status.podIP + ")" in attempt.output.partition("hops max")[0] or "pod/default/client " + lab.get("pod/far").status.podIP + ":" in attempt.sent("packet") + attempt.sent("http")'
     or:
       sent: packet
       has: ^pod/default/client (web(\.default(\.svc(\.cluster\.local\.?)?)?)?|10\.(9[6-9]|1[01]\d)\.\d+\.\d+):80$
-    hint: This is not the request that hangs. Call `lab.packet` with `"pod/client"` and the variable `far_ip`.
-    causes:
-    - cell: source
-      has: '["''/]far_ip'
-      hint: Write a variable without quotes.
+    hint: This is not the request that hangs. It goes from `client` to the IP address of `far`.
     wrong:
-      far_ip: '"far_ip"'
-
+      pod far: pod near
 restore:
-  hint: The two arguments are the nodes at the ends of the route. Compare them with the `remove_route` call above.
+  hint: A route belongs to the node that sends the packets. Where does `client` run?
   answer: |
     lab.faults.restore_route("worker-1", "worker-2")
     lab.traffic("svc/web", source="pod/client", rps=100, duration="10s")
@@ -174,6 +170,6 @@ restore:
     causes:
     - cell: source
       has: route\(.worker-2
-      hint: 'A route has a direction: first name the node that lacks it, then its destination.'
+      hint: 'A route has a direction: name the node that lacks it, and not its destination.'
     wrong:
-      '"worker-1", "worker-2"': '"worker-2", "worker-1"'
+      worker-1: control-plane-1

@@ -6,9 +6,9 @@ rejected:
       memory: Insufficient memory
       taint: untolerated
     wrong: cpu
-  hint: '`lab.explain("pod/web")` shows the scheduler''s verdict on each node.'
+  hint: Select a pending Pod on the board, and open its tab Scheduler. Or read its events with `kubectl describe pod`.
   answer: |
-    lab.explain("pod/web")
+    kubectl get events --field-selector reason=FailedScheduling | tail -1
     # Answer: taint
 
 realistic:

@@ -77,7 +77,7 @@ inside:
 
 outside:
   hint: The URL has the node's address and the node port. `kubectl get service web` shows that port after the colon.
-  answer: lab.browser("http://192.168.0.11:30080")
+  answer: curl -sS http://192.168.0.11:30080
   wait: 0s
   checks:
   - cell: output
@@ -115,16 +115,18 @@ local:
     answer: 'kubectl patch service web -p ''{"spec": {"externalTrafficPolicy": "Local"}}'''
 
 dropped:
-  hint: Use `lab.packet(SOURCE, URL)`, with the URL that you first opened in the browser.
-  answer: lab.packet("internet", "http://192.168.0.11:30080")
+  hint: Repeat your last `curl` command, and add `-m 3`.
+  answer: curl -sS -m 3 http://192.168.0.11:30080
   wait: 0s
   checks:
-  - sent: packet
-    has: ^internet (192\.168\.0\.11|worker-1):30080$
-    hint: Trace a request from `internet` to port 30080 of 192.168.0.11.
+  - sent: http
+    has: ^\S+ (192\.168\.0\.11|worker-1):30080/\S* timeout$
+    or:
+      sent: packet
+      has: ^internet (192\.168\.0\.11|worker-1):30080$
+    hint: Send a request from outside `worker-1` to port 30080 of 192.168.0.11.
     wrong:
       '0.11': '0.12'
-
 third:
   hint: The Pod needs the label in the Service's selector. `spec.nodeName` assigns it to a node.
   answer: |
