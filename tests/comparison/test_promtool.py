@@ -1,14 +1,19 @@
-"""Real Prometheus accepts the rules that alerts print, and gets the same values and states from the lab's samples."""
+"""Real Prometheus accepts the same rules as the lab, and gets the same values and states from the lab's samples."""
 
 import json
+import math
 import subprocess
+from pathlib import Path
 
 import pytest
 import yaml
 
 from k8slab.course import Alert
 from k8slab.course.alerts.metrics import INTERVAL, STEP, WINDOW
+from k8slab.course.alerts.promql.tree import type_of
 from k8slab.course.alerts.replays import LENGTH, REPLAYS, recorded
+from k8slab.course.alerts.rule_file import RuleError, UnsupportedRuleError
+from k8slab.course.alerts.rules import RuleFile, _evaluator, outcome_of
 from k8slab.course.alerts.signals import SIGNALS
 from tests.comparison.client import real_promtool
 
@@ -23,8 +28,21 @@ ALERTS = [
 ]
 
 
+def file_with(expression):
+    rule = {"alert": "Sample", "expr": expression, "for": "30s"}
+    return yaml.safe_dump({"groups": [{"name": "shop", "rules": [rule]}]})
+
+
+SAMPLES = yaml.safe_load((Path(__file__).parent / "prometheus_rules.yaml").read_text())
+FILES = [*map(file_with, SAMPLES["expressions"]), *SAMPLES["files"]]
+
+
+def run_promtool(folder, *arguments):
+    return subprocess.run([real_promtool(), *arguments], cwd=folder, capture_output=True, text=True, check=False)
+
+
 def promtool(folder, *arguments):
-    done = subprocess.run([real_promtool(), *arguments], cwd=folder, capture_output=True, text=True, check=False)
+    done = run_promtool(folder, *arguments)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
@@ -89,3 +107,50 @@ def test_values_and_states_agree_in_an_outage(tmp_path):
 @pytest.mark.thorough
 def test_values_and_states_agree_in_every_replay(tmp_path):
     compare(tmp_path, REPLAYS)
+
+
+def rule_expectations(rule, event):
+    """Yield the lab's state of a rule, and the labels and values of its expression, at each evaluation."""
+    for time, _, state in outcome_of(rule, event).evaluations:
+        alerts = f'group by (alertstate) (ALERTS{{alertname="{rule.name}",alertstate="STATE"}})'
+        most_severe = f"{alerts.replace('STATE', 'firing')} or on() {alerts.replace('STATE', 'pending')}"
+        yield expectation(most_severe, time, "" if state == "inactive" else f'{{alertstate="{state}"}}')
+        # promtool compares numbers exactly, and cannot expect NaN, so both sides map their values to whole numbers.
+        value = f"({rule.expr}\n)" if type_of(rule.tree) != "scalar" else f"vector({rule.expr}\n)"
+        rounded = f"(floor(clamp({value}, -1e6, 1e6) * 1e6 + 0.37) > -Inf) or ({value} != bool 0) / 2"
+        samples = []
+        for labels, number in _evaluator(event).vector(rule.tree, time).items():
+            text = ",".join(f'{name}="{value}"' for name, value in labels if name != "__name__")
+            whole = 0.5 if math.isnan(number) else math.floor(max(-1e6, min(1e6, number)) * 1e6 + 0.37)
+            samples.append({"labels": f"{{{text}}}", "value": whole})
+        yield {"expr": rounded, "eval_time": f"{time + WINDOW}s", "exp_samples": samples}
+
+
+def disagreement(folder, text, events):
+    """Return how promtool and the lab differ on a rule file, or ""."""
+    (folder / "rules.yaml").write_text(text)
+    try:
+        rules = RuleFile(text).rules
+        expected = {event: [one for rule in rules for one in rule_expectations(rule, event)] for event in events}
+        error = None
+    except UnsupportedRuleError as unsupported:
+        return str(unsupported)
+    except RuleError as found:
+        # The file must then fail to load, or to evaluate.
+        expected, error = {event: [expectation("vector(1)", LENGTH, "{}")] for event in events}, found
+    tests = [
+        {"name": event, "interval": f"{STEP}s", "input_series": list(input_series(event)), "promql_expr_test": cases}
+        for event, cases in expected.items()
+    ]
+    suite = {"rule_files": ["rules.yaml"], "evaluation_interval": f"{INTERVAL}s", "tests": tests}
+    (folder / "tests.json").write_text(json.dumps(suite))
+    done = run_promtool(folder, "test", "rules", "tests.json")
+    if error is not None:
+        return "" if done.returncode else f"only the lab rejects it: {error}"
+    return (done.stdout + done.stderr)[:600] if done.returncode else ""
+
+
+@pytest.mark.parametrize("events", [["liveness"], pytest.param(list(REPLAYS)[1:], marks=pytest.mark.thorough)])
+def test_rule_files_agree(events, tmp_path):
+    found = [f"{text}{problem}" for text in FILES if (problem := disagreement(tmp_path, text, events))]
+    assert not found, f"{len(found)} of {len(FILES)} differ:\n" + "\n\n".join(found)

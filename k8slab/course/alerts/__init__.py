@@ -1,1 +1,1 @@
-"""Alerts that a learner tests against replays of outages and of harmless events."""
+"""Prometheus alerting rules that a learner tests against replays of outages and of harmless events."""

@@ -1,4 +1,4 @@
-"""Alert: a signal, a threshold and a duration, evaluated as Prometheus evaluates an alerting rule."""
+"""Alert: a signal, a threshold and a duration, which stand for a Prometheus rule file."""
 
 # i18n: engine-errors
 
@@ -12,11 +12,13 @@ from dataclasses import dataclass
 from k8slab.base.i18n import _
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import parse_duration
-from k8slab.course.alerts.metrics import ANSWERED, FAILED, INTERVAL, REQUESTS, STEP, WINDOW
-from k8slab.course.alerts.replays import LENGTH, REPLAYS, recorded
+from k8slab.course.alerts.metrics import INTERVAL
+from k8slab.course.alerts.replays import REPLAYS
+from k8slab.course.alerts.rule_file import read_rules
+from k8slab.course.alerts.rules import outcome_of, shown
 from k8slab.course.alerts.signals import SIGNALS
 from k8slab.errors import CommandError
-from k8slab.explain.views.alerts import FIRING, INACTIVE, PENDING, Evaluation, Outcome, alerts_html, alerts_text
+from k8slab.explain.views.alerts import Axis, Outcome
 from k8slab.explain.views.display import Display
 from k8slab.explain.views.frame import esc
 
@@ -91,8 +93,7 @@ class Alert:
         title = _("{signal} above {threshold} for {duration}").format(
             signal=_(signal.title), threshold=f"{self.above:g}{signal.unit}", duration=self.duration
         )
-        text, html = alerts_text(title, outcomes, signal.unit), alerts_html(title, outcomes, signal.unit, self.above)
-        return Display(text, html, {outcome.name: outcome for outcome in outcomes})
+        return shown(title, outcomes, Axis(signal.unit, self.above))
 
     def fires_after(self, event: str) -> int | None:
         """Return the seconds from an event's start until the alert fires, or None if it does not in three minutes."""
@@ -104,26 +105,15 @@ class Alert:
         The metrics are those of the kubelet and of kube-state-metrics. ``http_requests_total`` stands for the counter
         of a proxy in front of the shop, and counts each lost request with the status 503.
         """
-        signal = SIGNALS[self.signal]
-        expression = textwrap.indent(f"{signal.expression} > {self.above}", " " * 6)
-        text = _RULE.format(interval=INTERVAL, name=signal.alert_name, expression=expression, duration=self.duration)
+        text = self._rule_file(self.above)
         return Display(text, f"<pre>{esc(text)}</pre>")
 
+    def _rule_file(self, threshold: float) -> str:
+        signal = SIGNALS[self.signal]
+        expression = textwrap.indent(f"{signal.expression} > {threshold}", " " * 6)
+        return _RULE.format(interval=INTERVAL, name=signal.alert_name, expression=expression, duration=self.duration)
+
     def _evaluate(self, event: str) -> Outcome:
-        if not isinstance(event, str) or event not in REPLAYS:
-            raise CommandError(f"there is no replay {event!r}: choose one of {', '.join(REPLAYS)}")
-        metrics, duration = recorded(event), self.seconds
-        evaluations = []
-        active_since = -WINDOW
-        for now in range(-WINDOW, LENGTH + 1, INTERVAL):
-            value = SIGNALS[self.signal].value(metrics, now)
-            # Rounding keeps a floating-point error from lifting 100% above a threshold of 100.
-            if value is None or round(value, 9) <= self.above:
-                state, active_since = INACTIVE, now + INTERVAL
-            else:
-                state = FIRING if now - active_since >= duration else PENDING
-            if now >= 0:
-                evaluations.append(Evaluation(now, value, state))
-        requests, replay = metrics[REQUESTS], REPLAYS[event]
-        failed, answered = (requests[code][LENGTH - STEP] - requests[code][-STEP] for code in (FAILED, ANSWERED))
-        return Outcome(event, replay.title, replay.is_outage, failed / (failed + answered), tuple(evaluations))
+        # The margin keeps a floating-point error from lifting 100% above a threshold of 100. No signal reaches the cap.
+        (rule,) = read_rules(self._rule_file(min(self.above, 1e12) + 5e-10))
+        return outcome_of(rule, event)

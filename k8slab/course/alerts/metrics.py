@@ -66,24 +66,3 @@ class Scraper:
 
     def _add(self, metric: str, labels: str, value: float) -> None:
         self.metrics[metric].setdefault(labels, {})[self._time] = value
-
-
-def increase(counter: Series, now: int) -> float | None:
-    """Estimate a counter's growth in the last `WINDOW` as Prometheus does. Return None without two samples.
-
-    >>> increase({10: 100, 25: 115, 40: 130, 55: 145}, 60)
-    60.0
-    """
-    times = [time for time in counter if now - WINDOW < time <= now]
-    if len(times) < 2:
-        return None
-    first, last = times[0], times[-1]
-    slope = (counter[last] - counter[first]) / (last - first)
-    if slope == 0:
-        return 0.0
-    # The line through the samples is extended to both ends of the window, but not below zero.
-    gaps = (min(first - (now - WINDOW), counter[first] / slope), now - last)
-    # A long gap means that the series began or ended inside the window, so only half an interval is added.
-    spacing = (last - first) / (len(times) - 1)
-    extension = sum(gap if gap < 1.1 * spacing else spacing / 2 for gap in gaps)
-    return slope * (last - first + extension)

@@ -98,7 +98,10 @@ REPLAYS = {
 
 
 def recorded(name: str) -> Metrics:
-    """Return the stored metrics of an event, which equal those of `simulate`."""
+    """Return the stored metrics of an event, which equal those of `simulate`. Raises CommandError."""
+    if not isinstance(name, str) or name not in REPLAYS:
+        # i18n: engine
+        raise CommandError(f"there is no replay {name!r}: choose one of {', '.join(REPLAYS)}")
     return _read_metrics()[name]
 
 

@@ -18,6 +18,7 @@ _SYMBOLS = {INACTIVE: ".", PENDING: "p", FIRING: "F"}
 #: The colour and the height of each state's bar. The heights differ so that the colour is not the only cue.
 _BARS = {INACTIVE: ("line", 2), PENDING: ("orange", 5), FIRING: ("vermillion", 11)}
 _LEFT, _RIGHT, _TOP, _BOTTOM = 38, 240, 8, 58
+_DASHED = 'stroke-dasharray="4 3"'
 _CSS = """
 .k8s-replays{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(200px,100%),1fr));gap:0 6px}
 .k8s-replays .k8s-card{display:flex;flex-direction:column}
@@ -65,30 +66,43 @@ class Outcome(NamedTuple):
     @property
     def peak(self) -> float:
         """The signal's highest value."""
-        return max(each.value or 0 for each in self.evaluations)
+        return max((each.value for each in self.evaluations if each.value is not None), default=0)
 
 
-def alerts_text(title: str, outcomes: Sequence[Outcome], unit: str) -> str:
+class Axis(NamedTuple):
+    """The signal's unit and its threshold, if it has one. The flags say on which side the alert is active, if on one."""
+
+    unit: str
+    threshold: float | None
+    is_above: bool = True
+    is_below: bool = False
+
+
+def alerts_text(title: str, outcomes: Sequence[Outcome], axis: Axis, notes: Sequence[str] = ()) -> str:
     """Return the replays as a table, with one character for each evaluation."""
     rows = [(_("Replay"), _("Requests lost"), _("Peak"), _("State"), _("Result"))]
     for outcome in outcomes:
         states = "".join(_SYMBOLS[each.state] for each in outcome.evaluations)
-        rows.append((outcome.name, _percent(outcome.lost), _amount(outcome.peak, unit), states, _result(outcome)))
+        peak = _amount(outcome.peak, axis.unit)
+        rows.append((outcome.name, _percent(outcome.lost), peak, states, _result(outcome, axis)))
     key = "   ".join(f"{symbol} {state}" for state, symbol in _SYMBOLS.items())
-    return "\n".join((title, _summary(outcomes), columns(rows), key))
+    return "\n".join((title, _summary(outcomes), *notes, columns(rows), key))
 
 
-def alerts_html(title: str, outcomes: Sequence[Outcome], unit: str, threshold: float) -> str:
+def alerts_html(title: str, outcomes: Sequence[Outcome], axis: Axis, notes: Sequence[str] = ()) -> str:
     """Return the replays as cards, whose charts share one scale."""
-    top = max(100 if unit == "%" else 1, threshold, *(outcome.peak for outcome in outcomes))
-    key = [(span("accent", "── "), _("signal")), (span("muted", "- - "), _("threshold"))]
+    values = [axis.threshold or 0, *(each.value or 0 for outcome in outcomes for each in outcome.evaluations)]
+    scale = min(0, *values), max(100 if axis.unit == "%" else 1, *values)
+    key = [(span("accent", "── "), _("signal"))]
+    key += [] if axis.threshold is None else [(span("muted", "- - "), _("threshold"))]
     key += [(_swatch(*_BARS[state]), state) for state in (PENDING, FIRING)]
     # The guided view shows only the top of a tall result, so all verdicts come before the charts.
     verdicts = legend((_verdict(outcome, outcome.name), "") for outcome in outcomes)
-    parts = [line("title", title), line("", _summary(outcomes)), verdicts, legend(key)]
+    parts = [line("title", title), line("", _summary(outcomes)), verdicts]
+    parts += [*(line("card", note) for note in notes), legend(key)]
     headings = {True: _("Outages: the alert should fire"), False: _("Nothing to fix: the alert should not fire")}
     for is_outage, text in headings.items():
-        cards = [_card(outcome, unit, threshold, top) for outcome in outcomes if outcome.is_outage == is_outage]
+        cards = [_card(outcome, axis, scale) for outcome in outcomes if outcome.is_outage == is_outage]
         if cards:
             parts += [heading(text), div("replays", *cards)]
     return panel(*parts, css=_CSS)
@@ -106,10 +120,10 @@ def _summary(outcomes: Sequence[Outcome]) -> str:
     )
 
 
-def _result(outcome: Outcome) -> str:
+def _result(outcome: Outcome, axis: Axis) -> str:
     last = outcome.evaluations[-1]
     if outcome.is_always_active:
-        return _("Above the threshold before the event")
+        return _("Above the threshold before the event") if axis.is_above else _("Active before the event")
     if outcome.fires_after is not None:
         text = _("Caught after {time}") if outcome.is_outage else _("False alarm after {time}")
         return text.format(time=_time(outcome.fires_after))
@@ -124,30 +138,30 @@ def _verdict(outcome: Outcome, text: str) -> str:
     return f"<b>{span(style, f'{mark} {text}')}</b>"
 
 
-def _card(outcome: Outcome, unit: str, threshold: float, top: float) -> str:
+def _card(outcome: Outcome, axis: Axis, scale: tuple[float, float]) -> str:
     return div(
         "card",
         div("", bold(outcome.name), " ", span("muted", _(outcome.title))),
-        _chart(outcome, unit, threshold, top),
-        div("", _verdict(outcome, _result(outcome))),
-        line("muted", _("Peak: {peak}").format(peak=_amount(outcome.peak, unit))),
+        _chart(outcome, axis, scale),
+        div("", _verdict(outcome, _result(outcome, axis))),
+        line("muted", _("Peak: {peak}").format(peak=_amount(outcome.peak, axis.unit))),
         line("muted", _("Requests lost: {lost}").format(lost=_percent(outcome.lost))),
     )
 
 
-def _chart(outcome: Outcome, unit: str, threshold: float, top: float) -> str:
-    evaluations = outcome.evaluations
+def _chart(outcome: Outcome, axis: Axis, scale: tuple[float, float]) -> str:
+    evaluations, (bottom, top) = outcome.evaluations, scale
     width = (_RIGHT - _LEFT) / len(evaluations)
     xs = {each.time: _LEFT + index * width for index, each in enumerate(evaluations)}
 
     def y(value: float) -> float:
-        return round(_BOTTOM - (_BOTTOM - _TOP) * value / top, 1)
+        return round(_BOTTOM - (_BOTTOM - _TOP) * (value - bottom) / (top - bottom), 1)
 
     parts = [
         _path(f"M{_LEFT} {_TOP}V{_BOTTOM}H{_RIGHT}", "line"),
-        _path(f"M{_LEFT} {y(threshold)}H{_RIGHT}", "muted", 'stroke-dasharray="4 3"'),
-        _label(_LEFT - 4, _TOP + 4, _amount(top, unit), "end"),
-        _label(_LEFT - 4, _BOTTOM + 3, "0", "end"),
+        "" if axis.threshold is None else _path(f"M{_LEFT} {y(axis.threshold)}H{_RIGHT}", "muted", _DASHED),
+        _label(_LEFT - 4, _TOP + 4, _amount(top, axis.unit), "end"),
+        _label(_LEFT - 4, _BOTTOM + 3, _amount(bottom, ""), "end"),
     ]
     for has_data, group in groupby(evaluations, lambda each: each.value is not None):
         run = list(group)
@@ -163,7 +177,7 @@ def _chart(outcome: Outcome, unit: str, threshold: float, top: float) -> str:
             parts.append(_label(xs[each.time], _BOTTOM + 28, _time(each.time)))
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {_RIGHT} {_BOTTOM + 32}" role="img" '
-        f'aria-label="{esc(outcome.name)}: {esc(_result(outcome))}">{"".join(parts)}</svg>'
+        f'aria-label="{esc(outcome.name)}: {esc(_result(outcome, axis))}">{"".join(parts)}</svg>'
     )
 
 
@@ -177,7 +191,8 @@ def _label(x: float, y: float, text: str, anchor: str = "middle") -> str:
 
 
 def _amount(value: float, unit: str) -> str:
-    return f"{round(value, 1):g}{unit}"
+    # A ratio needs as many digits as a percentage.
+    return f"{round(value, 1 if unit or abs(value) >= 1 else 3):g}{unit}"
 
 
 def _percent(fraction: float) -> str:
