@@ -42,7 +42,7 @@ KNOWN_SETTINGS = {
     KIND: field_types.TYPES.keys() - field_types.STRUCTS.keys() - {"apiVersion", "kind"},
 }
 #: k8slab rewrites cells into calls of these magics, and users never type them.
-INTERNAL_MAGICS = {"elsewhere", "misspelt", "manifest", "terminal"}
+INTERNAL_MAGICS = {"elsewhere", "misspelt", "manifest", "rules", "terminal"}
 
 
 def commands() -> Iterator[str]:

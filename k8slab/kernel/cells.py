@@ -34,6 +34,7 @@ _CHOSEN = re.compile(r"--(?:kubeconfig|context|cluster|server)\b|[ \t]-s[ \t=]")
 _KEY = re.compile(r"^[\"']?(?P<name>[A-Za-z]\w*)[\"']?[ \t]*:(?=\s|$)", re.MULTILINE)
 #: `kind:Pod`, without the space that YAML needs. The error for it should be YAML's, not Python's.
 _GLUED = re.compile(r"^(?P<name>apiVersion|kind):(?=\S)", re.MULTILINE)
+_RULE_KEY = re.compile(r"[ \t-]*+[\"']?(?P<name>\w++)[\"']?[ \t]*+:")
 _VERSION = re.compile(r"apiVersion:[ \t]*(?:[\w.]+/)?v\d\w*[ \t]*$", re.IGNORECASE)
 _LINE_MAGICS = ("%kubectl", "%helm", "%node")
 _FENCES = ("```", "~~~")
@@ -49,7 +50,8 @@ _SCRIPT = re.compile(
 def speak_kubernetes(lines: list[str]) -> list[str]:
     """Transform a cell's input: YAML becomes ``%%manifest``, bare kubectl lines ``%kubectl``, and Python is unchanged.
 
-    A command may continue over lines that end in a backslash. Lines inside strings and cell magics are left alone.
+    A Prometheus rule file becomes ``%%rules``. A command may continue over lines that end in a backslash. Lines inside
+    strings and cell magics are left alone.
     """
     first = next((line for line in lines if line.strip()), "")
     if first.lstrip().startswith("%%"):
@@ -57,6 +59,8 @@ def speak_kubernetes(lines: list[str]) -> list[str]:
     lines = _as_typed(lines)
     if is_manifest("".join(lines)):
         return ["%%manifest\n", *lines]
+    if is_rule_file("".join(lines)):
+        return ["%%rules\n", *lines]
     if any(line.startswith("lab.") for line in lines) and (is_script(lines) or not _is_python_with_commands(lines)):
         mixed = with_scripts(lines, is_script)
         if mixed != lines and _is_python_with_commands(mixed):
@@ -192,6 +196,19 @@ def is_manifest(text: str) -> bool:
         return False
     keys = {match["name"] for pattern in (_KEY, _GLUED) for match in pattern.finditer(text)}
     return bool(keys & set(_HEAD)) and (keys.issuperset(_HEAD) or not is_python(text))
+
+
+def is_rule_file(text: str) -> bool:
+    """Return whether a cell is a Prometheus rule file, or a part of one: it starts with one of its keys.
+
+    Anything that parses as Python, such as ``groups: list = []``, counts as Python unless it has ``alert`` and ``expr``.
+    """
+    plain = text if text.isascii() else yaml_pasted.without_invisible(fullwidth.to_ascii(text))
+    lines = [line for line in plain.splitlines() if line.strip(" \t-") and not line.lstrip().startswith("#")]
+    keys = [found["name"] if (found := _RULE_KEY.match(line)) else "" for line in lines]
+    if not keys or not (keys[0] in ("groups", "rules", "alert", "expr") or (keys[0] and "expr" in keys)):
+        return False
+    return ({"alert", "expr"} <= set(keys) and " = " not in plain) or not is_python(text)
 
 
 def manifest_of(text: str) -> int | None:

@@ -138,6 +138,12 @@ class LabMagics:
         """Apply a cell of plain YAML. The kernel calls this for such cells."""
         return self._apply(line, cell, first_line=1)
 
+    def rules(self, line: str, cell: str) -> object:
+        """Replay a Prometheus rule file. The kernel calls this for such cells."""
+        from k8slab.kernel.rule_cell import replay_cell  # imports the course
+
+        return replay_cell(self.shell.user_ns, cell)
+
     def _apply(self, line: str, cell: str, first_line: int) -> Output:
         """Apply a cell; errors name their line in the cell."""
         from k8slab.kernel.yaml_cell import apply_cell  # imports the course
@@ -178,6 +184,7 @@ class LabMagics:
         self.shell.register_magic_function(self.kubectl, "line_cell", "kubectl")
         self.shell.register_magic_function(self.apply, "cell", "apply")
         self.shell.register_magic_function(self.manifest, "cell", "manifest")
+        self.shell.register_magic_function(self.rules, "cell", "rules")
         self.shell.register_magic_function(self.elsewhere, "line", "elsewhere")
         self.shell.register_magic_function(self.misspelt, "line", "misspelt")
 

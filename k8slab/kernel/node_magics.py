@@ -9,7 +9,7 @@ from keyword import iskeyword
 from typing import Any
 
 from k8slab.base.i18n import _
-from k8slab.kernel.cells import first_other_line, is_manifest
+from k8slab.kernel.cells import first_other_line, is_manifest, is_rule_file
 from k8slab.notebook.lab import Output
 from k8slab.notebook.terminal.files.record import has_copy
 from k8slab.notebook.terminal.mixed_cell import is_python, with_scripts
@@ -65,7 +65,8 @@ class MachineMagics:
         from k8slab.kernel.magics import existing_lab
 
         text = "".join(lines).lstrip()
-        if hasattr(self.shell, "k8slab_tasks") and not text.startswith("%%") and not is_manifest(text):
+        is_yaml = is_manifest(text) or is_rule_file(text)
+        if hasattr(self.shell, "k8slab_tasks") and not text.startswith("%%") and not is_yaml:
             return with_scripts(lines, self._looks_like_python)
         command = _AUTOMAGIC.fullmatch("".join(lines).strip())
         if command is None or command[1] in self.shell.user_ns:

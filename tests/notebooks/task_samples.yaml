@@ -594,11 +594,26 @@ logs-metrics-alerts:
     wrong:
     - [{"mountPath: /archive": "mountPath: /logs"}, both mounts, links]
     - [{"app: agent": "app: checkout"}, label of their own]
-  unavailable:
-    right: ['alert = Alert("unavailable", 0.5, "60s")']
-  errors:
-    right: ['alert = Alert(signal="errors", above=1.0, duration="0m")']
-    wrong: [['Alert("errors", above=1).replay()', Set `alert`]]
+  unavailable-rule:
+    right:
+    - {"> 0": '{deployment="shop"} >= 1', 1m: 60s}
+    - {"expr: ": "expr: min_over_time(", " > 0": "[1m]) != 0", "for: 1m": "for: 0s"}
+    - 'alert = Alert("unavailable", 0.5, "60s")'
+    wrong:
+    - [{" > 0": ""}, at no other time, not greater]
+    - [{"expr: ": "expr: rate(", " > 0": "[1m]) > 0"}, no counter]
+    - [kube_deployment_status_replicas_unavailable > 0, whole rule file]
+  errors-rule:
+    right:
+    - {'="503"': '=~"5.."', rate: increase, "> 0.01": "* 100 > 1"}
+    - {'="503"': '="200"', "> 0.01": "< 0.99", "sum(": "sum by (service) ("}
+    - 'alert = Alert(signal="errors", above=1.0, duration="0m")'
+    wrong:
+    - [{"> 0.01": "> 1"}, at most 1]
+    - [{"0.01": "0.015"}, start to hold at 1%]
+    - [{"total[1m]": 'total{code="200"}[1m]'}, by all requests]
+    - [{"/ sum(rate(http_requests_total[1m])) > 0.01": "> 0.1"}, whatever the traffic]
+    - [{"rate(": "(", "[1m]": ""}, last minute]
 outage-autoscaler:
   hpa:
     right: [kubectl get hpa shop -o yaml]

@@ -93,6 +93,7 @@ class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """One check of a task: a subject, conditions on its value, and the hint to show if they do not hold.
 
     The check also passes if its `alternative` holds. If it fails, the first of its `causes` that holds adds a hint.
+    Without `judged`, a failure means that the lab cannot tell whether the answer is right.
     """
 
     hint: str = ""
@@ -108,6 +109,7 @@ class Expectation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     image: str | None = None
     alternative: Expectation | None = msgspec.field(default=None, name="or")
     causes: tuple[Expectation, ...] = ()
+    judged: bool = True
 
     def __post_init__(self) -> None:
         if sum(map(bool, (self.get, self.run, self.python, self.sent, self.cell))) != 1:
@@ -292,6 +294,8 @@ class ShortTask(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             return self.compare(attempt.source, [self.look_up(lab, variables)])
         for one in self.checks:
             holds, hint = one.evaluate(lab, attempt, variables)
+            if not holds and not one.judged:
+                return TaskResult(None, _("Not checked."), (hint,), self.answer)
             if not holds:
                 # A hint about the unchanged cluster would seem to describe the printed manifest.
                 if self.answer.startswith("apiVersion:") and attempt.is_dry_run:

@@ -8,6 +8,8 @@ const SHELL_MAGIC = /^%%(node|terminal|recorded)\b/;
 const KEY = /^["']?[A-Za-z]\w*["']?[ \t]*:/;
 /** `kind: str = "x"` is Python. */
 const MANIFEST_KEY = /^["']?(apiVersion|kind)["']?[ \t]*:[^=\n]*$/m;
+/** The first line of a Prometheus rule file. */
+const RULE_FILE = /^groups:\s*(#.*)?$/;
 /** A cell that holds only comments is YAML if it asks for YAML. */
 const ASKS_FOR_YAML = /^#.*\bya?ml\b/im;
 
@@ -17,7 +19,7 @@ export const KUBECTL_LINE = /^(\s*%|\$ )?(kubectl|helm(?!$)|k(?!$))(?=[ \t]+(?!(
 export function languageOf(source: string): Language {
   const first = source.split("\n").find((line) => line.trim() && !line.startsWith("#"));
   if (first === undefined) return ASKS_FOR_YAML.test(source) ? "yaml" : "python";
-  if (YAML_MAGIC.test(first)) return "yaml";
+  if (YAML_MAGIC.test(first) || RULE_FILE.test(first)) return "yaml";
   if (SHELL_MAGIC.test(first)) return "shell";
   return first.startsWith("---") || (KEY.test(first) && MANIFEST_KEY.test(source)) ? "yaml" : "python";
 }
