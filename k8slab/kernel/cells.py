@@ -35,6 +35,8 @@ _KEY = re.compile(r"^[\"']?(?P<name>[A-Za-z]\w*)[\"']?[ \t]*:(?=\s|$)", re.MULTI
 #: `kind:Pod`, without the space that YAML needs. The error for it should be YAML's, not Python's.
 _GLUED = re.compile(r"^(?P<name>apiVersion|kind):(?=\S)", re.MULTILINE)
 _RULE_KEY = re.compile(r"[ \t-]*+[\"']?(?P<name>\w++)[\"']?[ \t]*+:")
+#: An assignment with a type annotation, such as `groups: list[str] = []`.
+_ANNOTATED = re.compile(r"\w+ *:[\w .,|\[\]]+=(?!=)")
 _VERSION = re.compile(r"apiVersion:[ \t]*(?:[\w.]+/)?v\d\w*[ \t]*$", re.IGNORECASE)
 _LINE_MAGICS = ("%kubectl", "%helm", "%node")
 _FENCES = ("```", "~~~")
@@ -201,14 +203,14 @@ def is_manifest(text: str) -> bool:
 def is_rule_file(text: str) -> bool:
     """Return whether a cell is a Prometheus rule file, or a part of one: it starts with one of its keys.
 
-    Anything that parses as Python, such as ``groups: list = []``, counts as Python unless it has ``alert`` and ``expr``.
+    Anything that parses as Python, such as ``groups: list``, counts as Python unless it has ``alert`` and ``expr``.
     """
     plain = text if text.isascii() else yaml_pasted.without_invisible(fullwidth.to_ascii(text))
     lines = [line for line in plain.splitlines() if line.strip(" \t-") and not line.lstrip().startswith("#")]
     keys = [found["name"] if (found := _RULE_KEY.match(line)) else "" for line in lines]
     if not keys or not (keys[0] in ("groups", "rules", "alert", "expr") or (keys[0] and "expr" in keys)):
         return False
-    return ({"alert", "expr"} <= set(keys) and " = " not in plain) or not is_python(text)
+    return not _ANNOTATED.match(lines[0]) and ({"alert", "expr"} <= set(keys) or not is_python(text))
 
 
 def manifest_of(text: str) -> int | None:

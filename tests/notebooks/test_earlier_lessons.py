@@ -60,3 +60,12 @@ def test_the_first_lesson_of_release_1_3_keeps_its_tasks_its_challenge_and_its_p
     assert json.loads((tmp_path / ".k8slab/progress.json").read_bytes())["first-cluster"] == ["moved"]
     overview = CoursePath(tmp_path, tmp_path)
     assert overview.standing(overview.course.entry("first-cluster")).mark == DONE
+
+
+def test_the_alerts_of_release_1_3_keep_their_tasks_and_their_challenge(shell, run_cell):
+    sources = load(Path(__file__).parent / "earlier_logs_metrics_alerts.json")
+    tasks = load_tasks(COURSE.entry("logs-metrics-alerts").support, with_retired=True)
+    results = {name: run_cell(solved(source, tasks))[0] for name, source in sources.items()}
+    assert [result.passed for result in shell.k8slab_tasks.results] == [True] * 2
+    assert "alert: ShopRequestsFailing" in results["rule"].text
+    assert results["check"].passed

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from k8slab.course.lessons.short_tasks import BLANK, MARKER
-from k8slab.kernel.cells import is_manifest
+from k8slab.kernel.cells import is_manifest, is_rule_file
 from k8slab.notebook.terminal.shell_session import ShellSession
 from tests.notebooks.lessons import COURSE, NAMES, STAGES, source, tags, task_of
 from tests.notebooks.trial import Learner, type_lines
@@ -50,7 +50,8 @@ def test_the_terminal_and_the_cell_take_the_same_commands(name, shell):
         task = learner.tasks.get(task_of(cell))
         if "challenge" in tags(cell):
             break
-        if task is None or task.find or own_python(commands := asked_for(cell, task.answer)):
+        is_for_cell = task is None or task.find or is_rule_file(task.answer)
+        if is_for_cell or own_python(commands := asked_for(cell, task.answer)):
             learner.answer(cell) if task else learner.run(cell)
             continue
         shown = type_in_terminal(shell.user_ns["lab"], cell, commands)

@@ -7,6 +7,7 @@ import pytest
 
 from k8slab.course.lessons.short_tasks import with_answer
 from k8slab.course.lessons.variants import edited
+from k8slab.kernel.cells import is_rule_file
 from tests.notebooks.lessons import NAMES, STAGES, tags, task_of
 from tests.notebooks.test_task_samples import SAMPLES
 from tests.notebooks.test_terminal_answers import asked_for, own_python, type_in_terminal
@@ -80,7 +81,8 @@ def test_a_wrong_sample_gets_a_hint_in_the_terminal(name, shell):
         if task is None:
             learner.run(cell)
             continue
-        if not task.find:
+        # A Prometheus rule file is no command, and has no objects.
+        if not (task.find or is_rule_file(task.answer)):
             failures += [f"{task_of(cell)}: {one}" for one in wrong_verdicts(name, learner, cell, task)]
         learner.answer(cell)
     assert not failures, "\n\n".join(failures)

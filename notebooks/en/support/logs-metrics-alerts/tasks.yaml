@@ -167,7 +167,7 @@ errors-rule:
       hint: Divide the rate of the failed requests by the rate of all requests.
     - cell: source
       lacks: (?i)\bsum\b
-      hint: A division pairs series with the same labels, so the failed requests are divided by themselves. Put `sum(...)` around each side.
+      hint: A division only pairs series that have the same labels. Put `sum(...)` around each side.
     - cell: source
       has: '> *1\s*$'
       hint: A fraction is at most 1, so 1% is `0.01`.
@@ -177,6 +177,10 @@ errors-rule:
       for rate in (10, 1000))
     or: {python: alert.above == 1}
     hint: The rule must start to hold at 1% of all requests, whatever the traffic is. Divide the failed requests by all requests, and compare with `0.01`.
+    causes:
+    - cell: source
+      has: \bavg\b
+      hint: Add up the requests with `sum`, not `avg`.
     wrong: {"0.01": "0.1"}
   - python: >-
       alert.holds_like('sum(rate(http_requests_total{code="503"}[1m])) / sum(rate(http_requests_total[1m])) > 0.01')
