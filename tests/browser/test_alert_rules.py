@@ -17,7 +17,10 @@ MISTAKES = {
         (" > 0", " > 1", "not greater than 1"),
     ],
     "task-errors-rule": [("0.01", "1%", "line 8: PromQL has no percent sign"), ("503", "500", "selects no series")],
-    "challenge": [("sum(", "topk(1, ", "not simulated"), ("for: 1m", "for: 15s", "false alarm in burst")],
+    "challenge": [
+        ("sum(", "topk(1, ", "Not checked. The lab cannot evaluate this rule. "),
+        ("for: 1m", "for: 15s", "false alarm in burst"),
+    ],
 }
 
 

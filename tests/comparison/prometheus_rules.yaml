@@ -39,7 +39,22 @@ expressions:
 - average(container_cpu_usage_seconds_total) > 70
 - http_requests_total{code=~"*5"} > 0
 - 2 > 1
+# The remaining functions and modifiers.
+- resets(kube_deployment_status_replicas_unavailable[1m]) + 10 * idelta(kube_deployment_status_replicas_unavailable[1m])
+- sum_over_time(container_cpu_usage_seconds_total[35s]) / count_over_time(container_cpu_usage_seconds_total[1m] offset 5s)
+- last_over_time(container_cpu_usage_seconds_total[1m]) * present_over_time(container_cpu_usage_seconds_total[20s])
+- absent_over_time(container_cpu_usage_seconds_total{container="shop",pod=~".+"}[20s])
+- ceil(avg(container_cpu_usage_seconds_total)) + floor(min(container_cpu_usage_seconds_total)) / abs(-max(http_requests_total))
+- clamp(round(container_cpu_usage_seconds_total, 0.5), 12, 25) <= clamp_min(round(container_cpu_usage_seconds_total), 20)
+- group(http_requests_total) by (code) * on() group_left(deployment) kube_deployment_status_replicas_unavailable
+- scalar(kube_deployment_status_replicas_unavailable) / (sum(http_requests_total) - on() group_right http_requests_total)
 files:
+- |
+  groups:
+  - name: shop
+    rules:
+    - {alert: Flapping, expr: kube_deployment_status_replicas_unavailable > 2, for: 15s, keep_firing_for: 15s}
+    - {alert: Steady, expr: kube_deployment_status_replicas_unavailable > 1, for: 30s, keep_firing_for: 1m}
 - |
   groups:
   - name: example

@@ -116,10 +116,10 @@ def rule_expectations(rule, event):
         most_severe = f"{alerts.replace('STATE', 'firing')} or on() {alerts.replace('STATE', 'pending')}"
         yield expectation(most_severe, time, "" if state == "inactive" else f'{{alertstate="{state}"}}')
         # promtool compares numbers exactly, and cannot expect NaN, so both sides map their values to whole numbers.
-        value = f"({rule.expr}\n)" if type_of(rule.tree) != "scalar" else f"vector({rule.expr}\n)"
+        value = f"({rule.expr}\n)" if type_of(rule.root) != "scalar" else f"vector({rule.expr}\n)"
         rounded = f"(floor(clamp({value}, -1e6, 1e6) * 1e6 + 0.37) > -Inf) or ({value} != bool 0) / 2"
         samples = []
-        for labels, number in _evaluator(event).vector(rule.tree, time).items():
+        for labels, number in _evaluator(event).vector(rule.root, time).items():
             text = ",".join(f'{name}="{value}"' for name, value in labels if name != "__name__")
             whole = 0.5 if math.isnan(number) else math.floor(max(-1e6, min(1e6, number)) * 1e6 + 0.37)
             samples.append({"labels": f"{{{text}}}", "value": whole})

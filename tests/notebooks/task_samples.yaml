@@ -610,6 +610,7 @@ logs-metrics-alerts:
     - 'alert = Alert(signal="errors", above=1.0, duration="0m")'
     wrong:
     - [{"> 0.01": "> 1"}, at most 1]
+    - [{"503": "500"}, Select the failed]
     - [{sum: avg}, not `avg`]
     - [{"0.01": "0.015"}, start to hold at 1%]
     - [{"total[1m]": 'total{code="200"}[1m]'}, by all requests]

@@ -43,11 +43,11 @@ class UnsupportedRuleError(RuleError):
 
 @dataclass(frozen=True)
 class Rule:
-    """An alerting rule. `duration` is the text of its `for`, and `lines` has the file's line for each offset in `expr`."""
+    """An alerting rule. `duration` is the text of `for`, and `lines` has the line of each offset in `expr`."""
 
     name: str
     expr: str
-    tree: tree.Node
+    root: tree.Node
     duration: str
     seconds: float
     keep_firing_for: float
@@ -99,6 +99,10 @@ def _root(text: str) -> Node:
     try:
         documents = [document for document in yaml_reader.compose_all(text) if not _is_null(document)]
     except yaml_reader.YamlError as error:
+        line = "".join(text.split("\n")[error.line_number - 1 : error.line_number])
+        if re.match(r"[ -]*\w+: +\{\{", line):
+            problem = _("A value that starts with `{{` needs quotes around it.")
+            raise RuleError(problem, error.line_number) from None
         raise RuleError(str(error)) from None
     if len(documents) > 1:
         raise RuleError(_("A rule file is one YAML document. Put all groups in one list."), _line(documents[1]))

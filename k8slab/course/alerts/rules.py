@@ -56,7 +56,7 @@ class RuleFile:
 
     def holds_like(self, expr: str) -> bool:
         """Return whether the first rule's condition holds at the same times as another expression, in every event."""
-        own, other = self.rules[0].tree, parse(expr)
+        own, other = self.rules[0].root, parse(expr)
         times = [(_evaluator(event), now) for event in REPLAYS for now in _TIMES if now >= 0]
         return all(bool(source.vector(own, now)) == bool(source.vector(other, now)) for source, now in times)
 
@@ -68,14 +68,14 @@ class RuleFile:
         rates = {FAILED: rate * failed, ANSWERED: rate * (1 - failed)}
         times = range(INTERVAL - STEP, 10 * WINDOW, INTERVAL)
         counters = {labels: {time: time * each for time in times} for labels, each in rates.items()}
-        return bool(_evaluator_of({REQUESTS: counters}).vector(self.rules[0].tree, 10 * WINDOW))
+        return bool(_evaluator_of({REQUESTS: counters}).vector(self.rules[0].root, 10 * WINDOW))
 
 
 def outcome_of(rule: Rule, event: str) -> Outcome:
     """Evaluate a rule during an event. Raises CommandError if there is no such event, or if the evaluation fails."""
     requests, replay = recorded(event)[REQUESTS], REPLAYS[event]
     evaluator = _evaluator(event)
-    signal, axis = _signal(rule.tree)
+    signal, axis = _signal(rule.root)
     evaluations = []
     try:
         for now, state in zip(_TIMES, _states(rule, evaluator), strict=True):
@@ -97,7 +97,7 @@ def shown(title: str, outcomes: Sequence[Outcome], axis: Axis, notes: Sequence[s
 
 def _replay(rule: Rule, events: Sequence[str]) -> Display:
     outcomes = [outcome_of(rule, event) for event in events]
-    return shown(rule.name, outcomes, _signal(rule.tree)[1], list(dict.fromkeys(_notes(rule))))
+    return shown(rule.name, outcomes, _signal(rule.root)[1], list(dict.fromkeys(_notes(rule))))
 
 
 @cache
@@ -132,7 +132,7 @@ def _states(rule: Rule, evaluator: Evaluator) -> Iterator[str]:
 
 def _alerts(rule: Rule, evaluator: Evaluator, now: int) -> set[Labels]:
     """Return the labels of the alerts whose condition holds at a time."""
-    vector = evaluator.vector(rule.tree, now)
+    vector = evaluator.vector(rule.root, now)
     alerts = {as_labels({**dict(labels), NAME: "", **rule.labels}) for labels in vector}
     if len(alerts) < len(vector):
         problem = _(
@@ -165,7 +165,7 @@ def _recorded_series(selector: tree.Selector) -> list[Labels]:
 def _require_recorded(rule: Rule) -> None:
     """Raise UnsupportedRuleError for a metric or a label that a real cluster may have, but the recordings lack."""
     metrics = list(recorded(next(iter(REPLAYS))))
-    for selector in tree.selectors(rule.tree):
+    for selector in tree.selectors(rule.root):
         if selector.metric not in metrics:
             problem = _("The metric `{name}` is not simulated.").format(name=selector.metric[:60])
             known = " " + _("The recorded metrics are: {names}.").format(names=", ".join(metrics))
@@ -182,7 +182,7 @@ def _require_recorded(rule: Rule) -> None:
 
 def _notes(rule: Rule) -> Iterator[str]:
     """Yield what a learner must know to read the result of a valid rule."""
-    for selector in tree.selectors(rule.tree):
+    for selector in tree.selectors(rule.root):
         if (selector.window or 0) + (selector.offset or 0) > WINDOW:
             yield _(
                 "The recordings start one minute before each event. This rule looks further back, so its values "
@@ -194,7 +194,7 @@ def _notes(rule: Rule) -> Iterator[str]:
             if not any(map(matcher.accepts, values)):
                 note = _("Line {line} selects no series. The values of the label {name} include: {values}.")
                 yield note.format(line=rule.lines[matcher.at], name=matcher.label, values=", ".join(values[:3]))
-    if _lacks_condition(rule.tree):
+    if _lacks_condition(rule.root):
         yield _("An alert is active whenever its expression has a value, even 0. Add a comparison, without bool.")
 
 

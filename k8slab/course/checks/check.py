@@ -54,6 +54,10 @@ class Failed(K8sLabError):
         self.hint, self.share = hint, share
 
 
+class NotChecked(Failed):
+    """A check cannot tell whether an answer is right. A lesson then shows only the message, and no verdict."""
+
+
 class Verdict:
     """The result of one check.
 
@@ -67,6 +71,9 @@ class Verdict:
         hint (str): What the learner can do about it.
         picture (str): The nodes and Pods of the failed check's last lab, as HTML.
     """
+
+    #: False if the check has raised `NotChecked`.
+    _is_judged = True
 
     def __init__(self, check: Check, passed: bool, reason: str = "", picture: str = "", hint: str = "") -> None:
         self.name, self.title, self.max_points = check.name, check.title, check.points
@@ -471,6 +478,8 @@ class Check:
         except K8sLabError as error:
             verdict = Verdict(self, False, str(error), case.picture(), case._hint(error))
             verdict.points = self.points * error.share if isinstance(error, Failed) else 0.0
+            if isinstance(error, NotChecked):
+                verdict._is_judged = False
             return verdict
         return Verdict(self, True)
 

@@ -519,6 +519,8 @@ class Lesson(Exercise, ExperimentMethods):
         return [one._in_edition(self._edition) for one in super()._checks]
 
     def _feedback(self, verdicts: list[Verdict], footer: str, notes: Sequence[str] = ()) -> Feedback:
+        if reasons := [one.reason for one in verdicts if not one._is_judged]:
+            return Feedback([], {}, "", reasons, folder=self.folder)
         # A stage's checks run on labs of their own, so a reset would not change their result.
         if self._hooks is not None and not self._is_stage:
             footer = _BEHIND if all(one.passed for one in verdicts) else _UNDO

@@ -70,7 +70,7 @@ class Outcome(NamedTuple):
 
 
 class Axis(NamedTuple):
-    """The signal's unit and its threshold, if it has one. The flags say on which side the alert is active, if on one."""
+    """The signal's unit and threshold. The flags say on which side of it the alert is active, if on one."""
 
     unit: str
     threshold: float | None

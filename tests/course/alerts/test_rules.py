@@ -32,6 +32,7 @@ def rule(expr=f"{DOWN} > 0", more=""):
         (rule(more="  - for: 1m"), "line 6: This item needs a value for `alert`"),
         (rule(more="    expr: up"), "line 6: `expr` appears twice"),
         (rule(more="    annotations:\n      summary: '{{ $value | percent }}'"), 'line 7: .*"percent" not defined'),
+        (rule(more="    annotations:\n      summary: {{ $value }} are down"), "line 7: .* needs quotes"),
         (rule(more="\tfor: 1m"), "line 6: "),
         ("- alert: Test\n  expr: up", "line 1: A rule file needs this structure"),
         ("groups: " + "[" * 5000, "max depth"),

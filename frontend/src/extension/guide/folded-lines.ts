@@ -4,7 +4,7 @@ import { EditorState, type Extension, StateEffect, StateField, type Text, type T
 import { Decoration, EditorView, WidgetType } from "@codemirror/view";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
-import { languageOf } from "../notebook/cell-language";
+import { isRuleFile, languageOf } from "../notebook/cell-language";
 import { ANSWER, isTask } from "./answer-line";
 import { type Label, labelOf, type Variables } from "./line-labels";
 
@@ -85,7 +85,7 @@ function foldsOf(state: EditorState): Fold[] {
     const label = labelOf(text, options.given, options.variables);
     // A manifest has line numbers for the errors, and they would start at 2 if its first line were hidden.
     if (number === 1 && HIDDEN.test(text) && languageOf(doc.toString()) === "yaml")
-      folds.push({ from, to, label: { text: _("Manifest:") } });
+      folds.push({ from, to, label: { text: isRuleFile(doc.toString()) ? _("Rule file:") : _("Manifest:") } });
     else if ((number <= 2 && HIDDEN.test(text)) || (ANSWER.test(text) && isTask(doc))) folds.push({ from, to });
     else if (label) folds.push({ from, to, label });
   }

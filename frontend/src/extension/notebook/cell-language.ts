@@ -8,18 +8,21 @@ const SHELL_MAGIC = /^%%(node|terminal|recorded)\b/;
 const KEY = /^["']?[A-Za-z]\w*["']?[ \t]*:/;
 /** `kind: str = "x"` is Python. */
 const MANIFEST_KEY = /^["']?(apiVersion|kind)["']?[ \t]*:[^=\n]*$/m;
-/** The first line of a Prometheus rule file. */
-const RULE_FILE = /^groups:\s*(#.*)?$/;
 /** A cell that holds only comments is YAML if it asks for YAML. */
 const ASKS_FOR_YAML = /^#.*\bya?ml\b/im;
 
 /** A line that runs kubectl or helm: a name followed by a word or a flag, which is never valid Python. */
 export const KUBECTL_LINE = /^(\s*%|\$ )?(kubectl|helm(?!$)|k(?!$))(?=[ \t]+(?!(in|is|and|or|if|not|for)\b)-{0,2}\w|$)/;
 
+const firstLine = (source: string) => source.split("\n").find((line) => line.trim() && !line.startsWith("#"));
+
+/** Check whether a cell is a Prometheus rule file. */
+export const isRuleFile = (source: string) => /^groups:\s*(#.*)?$/.test(firstLine(source) ?? "");
+
 export function languageOf(source: string): Language {
-  const first = source.split("\n").find((line) => line.trim() && !line.startsWith("#"));
+  const first = firstLine(source);
   if (first === undefined) return ASKS_FOR_YAML.test(source) ? "yaml" : "python";
-  if (YAML_MAGIC.test(first) || RULE_FILE.test(first)) return "yaml";
+  if (YAML_MAGIC.test(first) || isRuleFile(source)) return "yaml";
   if (SHELL_MAGIC.test(first)) return "shell";
   return first.startsWith("---") || (KEY.test(first) && MANIFEST_KEY.test(source)) ? "yaml" : "python";
 }

@@ -1,7 +1,23 @@
 """The challenge: one alert that catches every outage, and nothing else."""
 
-from k8slab.course import Alert, check
+from k8slab.course import Alert, Failed, check
+from k8slab.course.alerts.rule_file import RuleError, UnsupportedRuleError
 from k8slab.course.alerts.rules import RuleFile
+from k8slab.course.checks.check import NotChecked
+
+
+def outcomes_of(case):
+    alert = case.answer("alert", (RuleFile, Alert))
+    try:
+        if isinstance(alert, RuleFile) and len(alert.rules) > 1:
+            raise Failed("the file has several rules", hint="Keep only one rule in the file.")
+        return alert.replay().graph
+    except UnsupportedRuleError:
+        raise NotChecked(
+            "Not checked. The lab cannot evaluate this rule. The message above says what to change."
+        ) from None
+    except RuleError:
+        raise Failed("the rule file is invalid", hint="Fix the line that the error message names.") from None
 
 
 @check(
@@ -10,10 +26,7 @@ from k8slab.course.alerts.rules import RuleFile
     hint="Compare the failed requests in `burst` and `connections`. Which is higher, and which lasts longer?",
 )
 def catches_only_outages(case):
-    alert = case.answer("alert", (RuleFile, Alert))
-    if isinstance(alert, RuleFile):
-        case.expect(len(alert.rules) == 1, "the file has several rules, but the challenge asks for one")
-    for name, outcome in alert.replay().graph.items():
+    for name, outcome in outcomes_of(case).items():
         seconds = outcome.fires_after
         if outcome.is_outage:
             case.expect(seconds is not None, f"the alert does not fire in `{name}`")

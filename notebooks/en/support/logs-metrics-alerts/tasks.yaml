@@ -88,6 +88,10 @@ unavailable-rule:
       - alert: ReplicasUnavailable
         expr: kube_deployment_status_replicas_unavailable > 0
         for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: A replica of the shop is unavailable
   wait: 0s
   checks:
   # A cell without a rule leaves an earlier one in `alert`, which the other hints would describe.
@@ -162,6 +166,9 @@ errors-rule:
     - cell: source
       lacks: http_requests_total
       hint: Use the metric `http_requests_total`.
+    - cell: source
+      lacks: 'code\W+(503|200|[25][.\[\\])'
+      hint: Select the failed requests with `{code="503"}`.
     - cell: source
       lacks: /
       hint: Divide the rate of the failed requests by the rate of all requests.
