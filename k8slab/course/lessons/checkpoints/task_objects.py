@@ -33,7 +33,7 @@ _QUOTED_NAME = re.compile(r'"(?:[\w.]+/)?([\w.-]+)"')
 
 
 class TaskObjects:
-    """What the lesson's answer to a task changes, and what the task's checks read.
+    """What the lesson's answer to a task changes or shows, and what the task's checks read.
 
     `lines` has the commands that the learner must write, `sent` has the answer's requests, and `checked` has
     those of the `checks` on the lab `start`.
@@ -54,6 +54,7 @@ class TaskObjects:
         self._asks_for_look = any(one.needs_attempt for one in checks) or not changed
         self._only_reads = not changed and bool(lines) and all(only_reads(one) for one in lines if command_of(one))
         self._targets = changed | {_target(request) for request in _requests(checked)}
+        self._targets |= {_target(request) for request in _requests(sent) if self._only_reads}
         #: The objects that the answer shows by name, if it only reads.
         self._shown = {request.name for request in _requests(sent) if request.name and self._only_reads}
         named = {target for target in self._targets if target[-1]}

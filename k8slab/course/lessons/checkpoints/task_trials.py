@@ -110,7 +110,7 @@ class TaskTrials:
         if not any(one in own for one in attempts):
             # A check may depend on an object that it does not name, such as a Pod behind a Service.
             attempts = list(filter(tries_change, own))
-            if not attempts or self._outcome_of(attempts).checks == self._outcome_of([]).checks:
+            if not attempts or not self._changes_verdict(attempts):
                 return ""
         # The latest command replaces the earlier ones that changed nothing, as it would in the cell.
         changes = [one for one in attempts[:-1] if one.changes or changed_by(one.entries)]
@@ -122,6 +122,11 @@ class TaskTrials:
         whole = [one for one in actions if one in (*changes, attempts[-1]) or (one in own and one.entries)]
         outcome = max(outcome, self._outcome_of(whole), key=lambda one: one.checks)
         return "" if outcome.passed or self._is_right_here(lab, own, outcome) else outcome.hint
+
+    def _changes_verdict(self, actions: Sequence[LearnerAction]) -> bool:
+        """Return whether actions pass a further check, or break what a check reads in the cluster."""
+        before, after = self._outcome_of([]).checks, self._outcome_of(actions).checks
+        return after > before or (after < before and self._task.checks[after].needs_lab)
 
     def _is_right_here(self, lab: Lab, actions: list[LearnerAction], repeated: Outcome) -> bool:
         """Return whether actions have solved the task on this lab, although the cell that repeats them fails."""
