@@ -284,7 +284,7 @@ class Cluster:
             past.resume(self)
             record_earlier_faults(self)
         record_stopped(self, self.components)
-        NetworkDecisions(self.cni, self.store, self.trace, self.provider is not None or self.cni.desktop)
+        NetworkDecisions(self.cni, self.store, self.trace, self.provider is not None or self.cni.desktop, self.senders)
         self.usage = self.history._usage = UsageHistory(self)
         self.compactor.start()
 

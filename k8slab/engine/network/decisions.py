@@ -1,12 +1,13 @@
 """The decisions of kube-proxy and the network plugin, and the Services and Ingresses that nothing serves.
 
 The network computes its rules only when a request needs them. So these decisions are recorded when the objects are
-stored, which makes them the same with and without requests. This module sets no timer, and changes only the trace.
+stored, and not when a request is sent. This module sets no timer, and changes only the trace.
 """
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from collections import Counter
+from typing import TYPE_CHECKING, Any, Protocol
 
 from k8slab.base.sim.activity import HOLD, subject_of
 from k8slab.base.sim.causes import Acting, Trace
@@ -19,6 +20,7 @@ from k8slab.kube.api.podphase import is_terminal
 from k8slab.kube.api.selector import from_label_selector
 
 if TYPE_CHECKING:
+    from k8slab.engine.network.load import Load
     from k8slab.engine.network.network import Network
     from k8slab.kube.etcd.store import Event, Store
 
@@ -40,6 +42,14 @@ ENDPOINT_RULES = Rule(
     N_("the endpoints behind the cluster IP {address} have changed"),
     {"address": _ADDRESS},
     sentence=N_("kube-proxy updates the rules for {objects} on {nodes:node}."),
+)
+OPEN_CONNECTIONS = Rule(
+    "kube-proxy/open-connections",
+    N_(
+        "the endpoints have changed, but the rules choose one only for a new connection; the open connections "
+        "({count}) stay with {pods:Pod}"
+    ),
+    sentence=ENDPOINT_RULES.sentence,
 )
 NO_RULES = Rule(
     "kube-proxy/removed",
@@ -150,6 +160,14 @@ class _WatchTrace(Trace):
         return self.causes[0]
 
 
+class Loads(Protocol):
+    """The traffic loads of a cluster."""
+
+    @property
+    def running(self) -> list[Load]:
+        """The loads that are still running."""
+
+
 class NetworkDecisions:
     """The watcher that records what the network does with Services, NetworkPolicies and Ingresses.
 
@@ -157,8 +175,13 @@ class NetworkDecisions:
         has_balancer: whether a cloud or a desktop cluster serves Services of type LoadBalancer.
     """
 
-    def __init__(self, network: Network, store: Store, trace: Trace, has_balancer: bool) -> None:
-        self._network, self._store, self._has_balancer = network, store, has_balancer
+    #: A lab that an earlier release pickled has no such attribute.
+    _loads: Loads | None = None
+
+    def __init__(
+        self, network: Network, store: Store, trace: Trace, has_balancer: bool, loads: Loads | None = None
+    ) -> None:
+        self._network, self._store, self._has_balancer, self._loads = network, store, has_balancer, loads
         self._trace = _WatchTrace(trace.clock)
         self._trace.log = trace.log
         self._watches_pods = False
@@ -194,7 +217,19 @@ class NetworkDecisions:
         if _targets(old) != _targets(new):
             service = self._network.view.service((new or old).metadata.namespace, _service_name(new or old))
             if service and _is_whole(service, "Service") and service_ports(service, ()):
-                self._record_rules(event, ENDPOINT_RULES, service)
+                kept = self._open_connections(old, new)
+                rule = OPEN_CONNECTIONS if kept else ENDPOINT_RULES
+                self._record_rules(event, rule, service, count=kept.total(), pods=len(kept))
+
+    def _open_connections(self, old: Any, new: Any) -> Counter[str]:
+        """Return the number of kept-alive connections to each address that a slice lists before and after a write."""
+        addresses = _addresses(old) & _addresses(new)
+        kept: Counter[str] = Counter()
+        for load in self._loads.running if self._loads else ():
+            for peer, count in load.pool.peers.items() if load.pool else ():
+                if peer.address in addresses:
+                    kept[peer.address] += count
+        return kept
 
     def _slice_moved(self, event: Event, piece: Any) -> None:
         """Check a Service without a selector again, because it has gained or lost a slice."""
@@ -210,11 +245,11 @@ class NetworkDecisions:
         names = (_service_name(one.value) for one in stored if _is_whole(one.value, "EndpointSlice"))
         return None if service.metadata.name in names else NO_SELECTOR
 
-    def _record_rules(self, event: Event, rule: Rule, service: Any) -> None:
+    def _record_rules(self, event: Event, rule: Rule, service: Any, **values: int) -> None:
         stacks = self._network.stacks.values()
         nodes = len([one for one in stacks if one.proxy.running and one.proxy.hears])
         if stacks:
-            decision = (rule if nodes else NO_PROXY).on(service, nodes=nodes, address=service.spec.clusterIP)
+            decision = (rule if nodes else NO_PROXY).on(service, nodes=nodes, address=service.spec.clusterIP, **values)
             with self._acting(PROXY, event):
                 self._trace.step(subject_of(service), decision)
 
@@ -356,6 +391,12 @@ def _targets(piece: Any) -> Any:
         return None
     ready = {one.addresses for one in piece.endpoints or () if not one.conditions or one.conditions.ready is not False}
     return (piece.ports, ready) if ready else None
+
+
+def _addresses(piece: Any) -> set[str]:
+    """Return the addresses of an EndpointSlice, whether or not they are ready."""
+    endpoints = piece.endpoints if piece else None
+    return {address for one in endpoints or () for address in one.addresses or ()}
 
 
 def _has_address(obj: Any) -> bool:

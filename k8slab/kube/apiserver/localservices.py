@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import MILLISECOND
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.errors import ApiError
 from k8slab.kube.api.apiregistration_v1 import APIService, APIServiceCondition, APIServiceSpec, APIServiceStatus
 from k8slab.kube.api.meta_v1 import ObjectMeta
@@ -22,6 +23,14 @@ MANAGED = "kube-aggregator.kubernetes.io/automanaged"
 BUILT_IN, CUSTOM = "onstart", "true"
 LOOK = 10 * MILLISECOND
 """Microseconds from a change of a CRD until its APIServices are updated."""
+SERVED = Rule(
+    "crd/version-served",
+    N_("a CustomResourceDefinition serves {api}, and each version of an API group has an APIService"),
+    writes="APIService",
+)
+NOT_SERVED = Rule(
+    "crd/version-not-served", N_("no CustomResourceDefinition serves this API version any more"), writes="APIService"
+)
 PRIORITIES = {
     "": 18000,
     "apps": 17800,
@@ -88,7 +97,9 @@ class LocalServices:
         names = {f"{version}.{group}" for group, version in wanted}
         with self.server.trace.acting("kube-apiserver", note="APIServices for the built-in API groups"):
             for group, version in wanted:
+                self.server.trace.decision = SERVED.on(None, api=f"{group}/{version}")
                 self._ensure(group, version, CUSTOM_PRIORITIES, CUSTOM)
+            self.server.trace.decision = NOT_SERVED.on(None)
             endpoint = self.server.endpoint(PLURAL, GROUP)
             for kv in self.server.store.range(endpoint.prefix):
                 metadata = kv.value.metadata

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, MINUTE, SECOND
+from k8slab.base.sim.decisions import N_, Rule
 from k8slab.kube.api.conditions import find, is_true, set_condition
 from k8slab.kube.api.request import LOOPBACK, Request
 from k8slab.kube.api.scheme import Resource
@@ -33,6 +34,16 @@ POLL = 5 * SECOND
 PATIENCE = MINUTE
 RETRY = 5 * MILLISECOND
 ESTABLISHED, TERMINATING = "Established", "Terminating"
+DELETES_OBJECTS = Rule(
+    "crd/deletes-objects",
+    N_("{object} is being deleted, and its finalizer first deletes all objects of its kind, in every namespace"),
+    writes="*",
+)
+NO_OBJECTS = Rule(
+    "crd/no-objects",
+    N_("no object of its kind is left, so its finalizer is removed"),
+    writes="CustomResourceDefinition",
+)
 IN_PROGRESS = ("True", "InstanceDeletionInProgress", "CustomResource deletion is in progress")
 COMPLETED = ("False", "InstanceDeletionCompleted", "removed all instances")
 UNCONFIRMED = (
@@ -176,6 +187,7 @@ class CustomResources:
         clock = self.server.clock
         with self.server.trace.acting("kube-apiserver"):
             if not self.server.store.count(self._instances(definition)):
+                self.server.trace.decision = NO_OBJECTS.on(definition)
                 self._release(definition, COMPLETED)
             elif clock.now - started >= PATIENCE:
                 self._write_terminating(definition, UNCONFIRMED)
@@ -196,6 +208,7 @@ class CustomResources:
             return
         resource = served[0]
         found = self.server.store.range(self._instances(definition))
+        self.server.trace.decision = DELETES_OBJECTS.on(definition)
         for namespace in dict.fromkeys(kv.value.metadata.namespace for kv in found):
             request = Request(
                 verb="deletecollection",

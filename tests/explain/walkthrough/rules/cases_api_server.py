@@ -6,7 +6,8 @@ from contextlib import suppress
 from k8slab import Lab
 from k8slab.engine.controllers import disruption
 from k8slab.errors import K8sLabError
-from k8slab.kube.apiserver import effects, rules
+from k8slab.kube.apiserver import effects, localservices, rules
+from k8slab.kube.apiserver.crd import registration
 from k8slab.kube.apiserver.rbac import reasons
 from k8slab.kube.apiserver.verbs.delete import FINALIZER
 from k8slab.kube.client import leaderelection
@@ -21,6 +22,7 @@ SECRETS = [PODS[0] | {"resources": ["secrets"]}]
 ENFORCE = "pod-security.kubernetes.io/enforce"
 LEVEL = {"kubernetes.io/metadata.name": "default", ENFORCE: "restricted"}
 PRIVILEGED = LEVEL | {ENFORCE: "privileged"}
+DELETE_CRD, DELETE_SITE = "delete crd sites.example.com", "delete site blog"
 READER = "create role reader --verb=get --resource=pods"
 
 
@@ -33,6 +35,19 @@ def attempt(lab, one):
 def edited(first, **fields):
     """Return a lab after a change of an object's labels, and of those fields that get another value."""
     return after(first, first | fields | {"metadata": first["metadata"] | {"labels": {"edited": "yes"}}})
+
+
+def defined(*steps):
+    """Return a lab after the definition of the kind Site, and further steps."""
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": {"type": "object"}}}
+    names = {"kind": "Site", "plural": "sites"}
+    spec = {"group": "example.com", "scope": "Namespaced", "names": names, "versions": [version]}
+    definition = manifest("CustomResourceDefinition", "sites.example.com", "apiextensions.k8s.io/v1", spec=spec)
+    return after(definition, *steps)
+
+
+def site_and(command):
+    return defined(manifest("Site", "blog", "example.com/v1"), command)
 
 
 def quota(hard, *steps):
@@ -461,6 +476,10 @@ CASES = [
         "calls the webhook guard.example.com",
         ("validatingwebhookconfiguration/guard", "webhooks[0]", None),
     ),
+    Case(localservices.SERVED, lambda steps: defined(*steps), "", [], [RUN], "APIService v1.example.com.* serves"),
+    Case(localservices.NOT_SERVED, site_and, "", DELETE_CRD, DELETE_SITE, "deletes APIService v1.example.com"),
+    Case(registration.DELETES_OBJECTS, site_and, "", DELETE_CRD, DELETE_SITE, "deletes Site blog.* all objects"),
+    Case(registration.NO_OBJECTS, site_and, "", DELETE_CRD, DELETE_SITE, "deletion of CustomResourceDefinition"),
     Case(leaderelection.EXPIRED, standby, DURATION, "15s", "60s", "becomes the leader.* no renewal.* for 15s"),
     # Another duration only changes how long a candidate stays on standby.
     Case(leaderelection.STANDBY, standby, DURATION, "15s", None, "on standby.* no renewal for 15s", ACTION),

@@ -64,6 +64,12 @@ def exposed(*steps):
     return running(service(), 1, *steps)
 
 
+def second_pod(connections):
+    """Return a lab in which a Service gets a second Pod, while a load keeps this many connections open."""
+    second = pod() | {"metadata": {"name": "second", "labels": WEB}}
+    return exposed(lambda lab: lab.traffic("svc/web", rps=10, connections=connections), 2, second, 3)
+
+
 def selecting(selector):
     return running(service(selector))
 
@@ -184,6 +190,8 @@ CASES = [
          "writes the rules for Service web on 2 nodes.*10.96.0.50.*reject requests as long as.*no endpoint"),
     Case(network.ENDPOINT_RULES, lambda address: running(service(clusterIP=address)), "spec.clusterIP", ADDRESS, "None",
          "updates the rules for Service web on 2 nodes"),
+    Case(network.OPEN_CONNECTIONS, second_pod, "", 5, 0,
+         r"updates the rules for Service web.*only for a new connection.*\(5\) stay with 1 Pod"),
     Case(network.NO_RULES, lambda address: running(service(clusterIP=address), 1, "delete service web"),
          "spec.clusterIP", ADDRESS, "None", "removes the rules for Service web.*10.96.0.50"),
     Case(network.NO_PROXY, without_proxy, "", True, False, "rules for Service web stay"),
