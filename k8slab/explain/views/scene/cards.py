@@ -14,7 +14,7 @@ from k8slab.explain.views import state
 from k8slab.explain.views.scene.fields import chip_of
 from k8slab.explain.views.scene.model import Card, Chip, Square, Tone
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.scene.past import Past, is_object, subject_of
 from k8slab.explain.views.walkthrough import without_hash
 from k8slab.explain.walkthrough.names import plural
 from k8slab.kube.api.endpoint_slices import ready_endpoints
@@ -89,10 +89,19 @@ class Cards:
             count = len(endpoints_of(past, obj, moment.revision))
             card.note = ngettext("{n} ready endpoint", "{n} ready endpoints", count).format(n=count)
         elif obj.kind == "HorizontalPodAutoscaler":
-            card.chips += _usage(obj)
+            card.chips += _usage(self._with_new_status(obj, moment))
         if obj.metadata.deletionTimestamp is not None and obj.metadata.finalizers:
             card.chips.append(chip_of(past, obj, "metadata.finalizers"))
         return card
+
+    def _with_new_status(self, autoscaler: Any, moment: Moment) -> Any:
+        """Return an autoscaler with the metrics that it has just read. It stores them only after it has acted."""
+        past, subject = self._past, subject_of(autoscaler)
+        for one in reversed(moment.occurrences):
+            read = one.decision.object if one.decision else None
+            if one.time == moment.time and is_object(read) and subject_of(read) == subject:
+                return past.get(subject, past.cluster.history.revision_at(moment.time)) or autoscaler
+        return autoscaler
 
     def stack(self, objects: list[Any], example: Subject | None) -> Card:
         """Return the card of several objects. It names one that the step is about, whose fields it shows."""

@@ -118,6 +118,9 @@ def short_path(path: str) -> str:
     names = [one for one in steps(path) if isinstance(one, str)] or [path]
     if probe := re.search(r"\w+Probe\b.*", path):
         return probe[0]
+    # A Pod's own resources would otherwise have the same label as those of its container.
+    if path == "spec.resources":
+        return path
     count = 1
     while count < min(len(names), 3) and (names[-count] in _VAGUE or names[-count].startswith("required")):
         count += 1

@@ -135,15 +135,11 @@ class _Picture:
         )
         inner = Box(box.x + 3, box.y + (4 if problem else 13), box.width - 6, 0)
         title = _("Requests to {service}").format(service=requests.service)
-        canvas.paragraph(
-            "name",
-            inner,
-            title if width_of(title, is_bold=True) <= inner.width else _("Requests"),
-            "ink",
-            0.5,
-            1,
-            is_bold=True,
-        )
+        if requests.is_only_new:
+            title = _("New connections")
+        elif width_of(title, is_bold=True) > inner.width:
+            title = _("Requests")
+        canvas.paragraph("name", inner, title, "ink", 0.5, 1, is_bold=True)
         canvas.paragraph("problem", inner._replace(y=box.y + 22), problem, Tone.BAD.value, 0.5, 1)
         # A node with many of the Pods gets one line for those that answer, and one for the others.
         ends = {

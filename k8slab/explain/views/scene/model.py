@@ -140,10 +140,14 @@ class Machine:
 
 
 class Requests(NamedTuple):
-    """Where the requests to a Service go: the node and Pod of each ready endpoint, and whether it answers."""
+    """Where the requests to a Service go: the node and Pod of each ready endpoint, and whether it answers.
+
+    With ``is_only_new``, clients keep connections open, so only new connections go to all these endpoints.
+    """
 
     service: str
     targets: tuple[tuple[str, str, bool], ...]
+    is_only_new: bool = False
 
 
 class Actor(NamedTuple):

@@ -24,6 +24,8 @@ from k8slab.explain.walkthrough.names import actor_name
 from k8slab.explain.walkthrough.sentences import VERBS
 
 INVALID = 422
+#: A request with one of these verbs names no object, because it concerns all of a kind.
+_COLLECTION_VERBS = ("list", "watch", "deletecollection")
 
 
 class PageCards:
@@ -58,6 +60,8 @@ class PageCards:
                 card.owner = next((self._keys[one] for one in owners_of(present[0]) if one in self._keys), "")
             elif shown and (shown in named or shown in used):
                 card = made.absent(shown, *self._absence(shown, moment))
+                if not shown[2] and moment.first.details.get("verb") in _COLLECTION_VERBS:
+                    card.name, card.status = _("(all)"), _("refused")
             else:
                 continue
             changes = fields.changed(past, shown, moment) if shown and shown in subjects else []
