@@ -34,6 +34,35 @@ RATES = {
     "outage-liveness": [32, 32, 32, 32],
 }
 
+#: The rule that decides each scenario's central mechanism. One of its scenes must show that decision.
+#: A stopped control plane decides nothing, so that scenario names the kind of its entry.
+MECHANISMS = {
+    "autoscaling": "autoscaler/default-window",
+    "canary-release": "endpointslice/ready",
+    "careful-changes": "admission/no-namespace",
+    "control-plane-dies": "wait",
+    "custom-resources": "apiserver/not-valid",
+    "full-disk": "kubelet/evict",
+    "labels-and-selectors": "ownership/release",
+    "least-privilege": "rbac/no-binding",
+    "network-policies": "network-policy/ingress",
+    "node-autoscaling": "cluster-autoscaler/scale-up",
+    "outage-autoscaler": "autoscaler/by-metric",
+    "outage-connections": "kube-proxy/open-connections",
+    "outage-cpu-limit": "kubelet/resize",
+    "outage-liveness": "kubelet/unhealthy",
+    "outage-priority": "scheduler/victim",
+    "outage-webhook": "admission/webhook-fails",
+    "outage-zone": "taint-eviction/tolerating",
+    "rolling-update": "deployment/surge",
+    "scheduling-pressure": "scheduler/victim",
+    "self-healing": "replicaset/replace",
+    "services-and-dns": "endpointslice/no-pod",
+    "worker-dies": "taint-eviction/toleration-over",
+}
+#: The most entries of a scene that an audience can follow on one slide.
+LONGEST_SCENE = 30
+
 
 def outputs(pages):
     """Return the output of each command in `expect`."""
@@ -56,8 +85,16 @@ def test_each_goes_as_it_says(name, fresh):
     # The short text of such a step relies on its scene.
     steps = [step for step in scenario.steps if step.view == "walkthrough"]
     assert all(page.walkthrough for page in pages if page.say in [step.say for step in steps])
+    scenes = [page.walkthrough.entries for page in pages if page.walkthrough]
+    assert MECHANISMS[name] in [entry.rule or entry.kind for entries in scenes for entry in entries]
+    assert max(map(len, scenes)) <= LONGEST_SCENE
     counts = re.findall(r"last 10 seconds: ([\d,]+)", "\n".join(outputs(pages)))
     assert [int(count.replace(",", "")) / 10 for count in counts] == RATES.get(name, [])
+
+
+def test_every_scenario_has_a_scene():
+    assert sorted(MECHANISMS) == names()
+    assert [name for name in names() if all(step.view != "walkthrough" for step in find(name).steps)] == []
 
 
 def test_no_slide_shows_a_result_twice():

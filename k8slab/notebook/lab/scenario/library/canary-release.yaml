@@ -4,7 +4,7 @@ about: |
 steps:
 - view: map
   say: |
-    Three replicas run the stable version.
+    Two replicas run the stable version.
 
     The Service selects only the label `app=shop`.
   apply: |
@@ -13,7 +13,7 @@ steps:
     metadata:
       name: stable
     spec:
-      replicas: 3
+      replicas: 2
       selector:
         matchLabels: {app: shop, track: stable}
       template:
@@ -33,21 +33,19 @@ steps:
       - port: 80
   wait: 20s
   expect:
-    kubectl get deployments: stable 3/3
-- predict:
+    kubectl get deployments: stable 2/2
+- view: walkthrough
+  predict:
     question: A second Deployment adds one Pod of the new version, also with `app=shop`. What share of new connections does it get?
     choices:
     - text: None
       why: A Service selects Pods by their labels, whichever Deployment owns them.
-    - text: About a quarter
+    - text: About a third
       right: true
-      why: The Service now has four endpoints, and each is equally likely.
+      why: The Service now has three endpoints, and each is equally likely.
     - text: About half
       why: Connections are spread over Pods, not over Deployments.
-  say: |
-    The canary is one of the Service's four endpoints.
-
-    The numbers of replicas set its share of the connections.
+  say: The replica counts set the canary's share of the connections.
   notes: For a share that does not depend on replicas, use the weights of an HTTPRoute.
   apply: |
     apiVersion: apps/v1
@@ -66,15 +64,16 @@ steps:
           - {name: shop, image: "nginx:1.29"}
   wait: 20s
   expect:
-    kubectl get deployments: [canary-v2 1/1, stable 3/3]
-- say: |
+    kubectl get deployments: [canary-v2 1/1, stable 2/2]
+- view: map
+  say: |
     If the canary fails, scale it to zero.
 
     The stable Pods were never changed, so there is nothing to roll back.
   do: kubectl scale deployment canary-v2 --replicas=0
   wait: 10s
   expect:
-    kubectl get deployments: [canary-v2 0/0, stable 3/3]
+    kubectl get deployments: [canary-v2 0/0, stable 2/2]
 - say: If the canary works, update the stable Deployment and delete the canary.
   do:
   - kubectl set image deployment/stable shop=nginx:1.29

@@ -35,6 +35,9 @@ steps:
   expect:
     kubectl create deployment api --image=nginx -n defualt --dry-run=client: created (dry run)
     kubectl create deployment api --image=nginx -n defualt --dry-run=server: not found
+- view: walkthrough
+  say: The real request fails at the same check.
+  do: kubectl create deployment api --image=nginx -n defualt
 - view: board
   say: Before maintenance on a node, a dry run lists the Pods that would be evicted.
   expect:

@@ -36,7 +36,8 @@ steps:
   wait: 5s
   expect:
     kubectl api-resources --api-group=example.com: Website
-- predict:
+- view: walkthrough
+  predict:
     question: You create a Website with three replicas. How many Pods run 30 seconds later?
     choices:
     - text: Three
@@ -44,10 +45,7 @@ steps:
     - text: None
       right: true
       why: No controller watches Websites, so nothing acts on the desired state.
-  say: |
-    The Website is stored, but nothing runs.
-
-    An operator supplies the missing part, which is a controller for the new kind.
+  say: Nothing runs until an operator adds a controller for the new kind.
   apply: |
     apiVersion: example.com/v1
     kind: Website
@@ -59,9 +57,11 @@ steps:
   expect:
     kubectl get websites: blog 3
     kubectl get pods: No resources found
-- say: The API server validates each change against the schema.
+- say: The schema applies even without a controller.
+  do: |
+    kubectl patch website blog --type=merge -p '{"spec":{"replicas":9}}'
   expect:
-    kubectl patch website blog --type=merge -p '{"spec":{"replicas":9}}': less than or equal to 5
+    kubectl get websites: blog 3
 - predict:
     question: You delete the CustomResourceDefinition. What happens to the Website?
     choices:
@@ -70,10 +70,7 @@ steps:
     - text: It is deleted too
       right: true
       why: Deleting a definition deletes all objects of its kind, in every namespace.
-  say: |
-    The kind is gone, and so are its objects.
-
-    This is why Helm never deletes the definitions in a chart's `crds` directory.
+  say: The Website is gone too. This is why Helm never deletes the definitions in a chart's `crds` directory.
   do: kubectl delete crd websites.example.com
   wait: 5s
   expect:

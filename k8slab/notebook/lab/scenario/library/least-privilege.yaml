@@ -13,15 +13,16 @@ steps:
   - kubectl create serviceaccount ci -n shop
   expect:
     kubectl get pods -n shop --as=system:serviceaccount:shop:ci: Forbidden
-- view: {mode: access, subject: serviceaccount/shop/ci, namespace: shop}
-  say: |
-    A Role lists permissions, and a RoleBinding gives them to a subject.
-
-    The ServiceAccount can now list and create Pods.
+- view: walkthrough
+  say: With a Role and a RoleBinding, the ServiceAccount can list and create Pods.
   do:
   - kubectl create role deployer -n shop --verb=list,create --resource=pods
   - kubectl create rolebinding ci -n shop --role=deployer --serviceaccount=shop:ci
-  - kubectl run web -n shop --image=nginx:1.29 --as=system:serviceaccount:shop:ci
+  expect:
+    kubectl auth can-i create pods -n shop --as=system:serviceaccount:shop:ci: "yes"
+- view: {mode: access, subject: serviceaccount/shop/ci, namespace: shop}
+  say: The ServiceAccount creates a Pod in `shop`.
+  do: kubectl run web -n shop --image=nginx:1.29 --as=system:serviceaccount:shop:ci
   wait: 10s
   expect:
     kubectl get pods -n shop --as=system:serviceaccount:shop:ci: {NAME: web}
@@ -37,8 +38,9 @@ steps:
   expect:
     kubectl auth can-i list pods -n shop --as=system:serviceaccount:shop:ci: "yes"
     kubectl auth can-i list pods -n default --as=system:serviceaccount:shop:ci: "no"
-- view: {mode: access, subject: serviceaccount/shop/ci, namespace: default, detail: list pods}
+- view: walkthrough
   say: In the namespace `default`, the RoleBinding grants nothing.
+  do: kubectl get pods -n default --as=system:serviceaccount:shop:ci
 - view: {mode: request-path, request: create pod}
   predict:
     question: Now `shop` enforces the `baseline` Pod Security level. Can an administrator run a privileged Pod?

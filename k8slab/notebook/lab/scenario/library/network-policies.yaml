@@ -15,7 +15,8 @@ steps:
   wait: 20s
   expect:
     kubectl exec guest -- nc -zv -w 2 db 6379: open
-- predict:
+- view: walkthrough
+  predict:
     question: A policy allows connections from `web` to `db`. It does not mention `guest`. Can `guest` still connect?
     choices:
     - text: Yes, because no rule denies it
@@ -35,8 +36,7 @@ steps:
   wait: 5s
   expect:
     kubectl exec guest -- nc -zv -w 2 db 6379: timed out
-- view: {mode: reachability, namespace: default, port: "6379", detail: web -> svc/db}
-  predict:
+- predict:
     question: An egress policy allows `web` to connect only to the database Pod. Can it still use the name `db`?
     choices:
     - text: Yes, both policies allow the connection
@@ -57,7 +57,8 @@ steps:
   wait: 5s
   expect:
     kubectl exec web -- nc -zv -w 2 db 6379: bad address
-- say: |
+- view: {mode: reachability, namespace: default, port: "6379", detail: web -> svc/db}
+  say: |
     Another policy allows DNS queries on port 53.
 
     Policies are additive, so `web` may now send what either of them allows.

@@ -38,11 +38,11 @@ steps:
     traffic: "Lost: 0%"
 - view: walkthrough
   predict:
-    question: A spike adds 34 requests per second, for 42 in total. How many replicas are ready 90 seconds later?
+    question: A spike adds 34 requests per second, for 42 in total. How many replicas does the autoscaler ask for at first?
     choices:
-    - text: Four, and requests are still being lost
+    - text: Four, which is too few
       right: true
-      why: The autoscaler first asks for four replicas. It asks for more only when those are ready and overloaded.
+      why: Two replicas at 100% call for four at 60%. The next round waits until those are ready and overloaded.
     - text: Seven, which brings the usage down to the target
       why: It gets there, but only in a second round. The CPU limit hides how large the spike is.
     - text: Ten, because the Pods are overloaded
@@ -51,7 +51,12 @@ steps:
   notes: "Desired replicas = current replicas × current usage ÷ target usage."
   do:
   - traffic svc/shop rps=0s=34,3m=34,181s=0 timeout=4s
-  - wait 90s
+  - wait 7s
+  expect:
+    kubectl get deployment shop: 2/4
+- view: board
+  say: Four replicas are overloaded too. The second round of Pods is still starting.
+  wait: 83s
   expect:
     kubectl get deployment shop: 4/7
     traffic: {Lost: "*"}

@@ -17,7 +17,8 @@ steps:
   expect:
     kubectl get deployment shop: 2/2
     traffic: {Lost: "*"}
-- predict:
+- view: walkthrough
+  predict:
     question: Two overloaded replicas lose a third of the requests, which arrive on 50 long-lived connections. You scale to six replicas. How many requests are still being lost a minute later?
     choices:
     - text: None, because the Service spreads them over six Pods
@@ -34,7 +35,8 @@ steps:
   expect:
     kubectl get deployment shop: 6/6
     traffic: {Lost: "*"}
-- say: Two Pods do all the work. A Service chooses a Pod once for each connection.
+- view: board
+  say: Two Pods do all the work.
   notes: Another Pod does not have the connection's TCP state, so the connection cannot be moved.
   expect:
     kubectl top pods: {CPU(cores): 502m}

@@ -50,7 +50,16 @@ steps:
   expect:
     kubectl top pods: 200m
     traffic: ["Lost: 100%", "with retries: 45"]
-- say: We raise the limit to 500m. The new Pods can serve all the attempts, so the storm ends.
+- view: walkthrough
+  say: To confirm the cause, we raise one Pod's limit a little. It uses all the extra CPU.
+  do: >-
+    kubectl patch $(kubectl get pods -o name | head -n 1) --subresource=resize -p
+    '{"spec": {"containers": [{"name": "api", "resources": {"limits": {"cpu": "250m"}}}]}}'
+  wait: 20s
+  expect:
+    kubectl top pods: {CPU(cores): 250m}
+- view: traffic
+  say: We raise the limit to 500m. The new Pods can serve all the attempts, so the storm ends.
   notes: The CPU request stays at 100m, so the Pods reserve no more of the nodes than before.
   do: kubectl set resources deployment api --limits=cpu=500m
   wait: 1m

@@ -36,21 +36,23 @@ steps:
   expect:
     kubectl get deployment shop: 4/4
     traffic: "Lost: 0%"
-- view: board
+- view: walkthrough
   predict:
-    question: We delete one Pod. Its replacement needs 20 seconds to start. What do we see 90 seconds later?
+    question: We delete one Pod. Its replacement needs 20 seconds to start. What happens to the other three in the meantime?
     choices:
-    - text: Four healthy Pods, and a few slow responses in between
+    - text: They respond slowly, but keep running
       why: That would happen without the liveness probe. With it, slow responses cause restarts.
-    - text: Every Pod has restarted, and requests are lost again and again
+    - text: Their containers are restarted
       right: true
-      why: Busy Pods fail their liveness probes, and each restart overloads the others.
-  say: |
-    The probes wait in the same queues as the users, and time out.
-
-    Each restart sends more requests to the remaining Pods.
+      why: Overloaded Pods answer too slowly, and so fail their liveness probes.
+  say: The probes wait in the same queues as the users' requests.
+  do: [&delete kubectl delete $(kubectl get pods -o name | head -n 1), wait 16s]
+  expect:
+    kubectl get deployment shop: 0/4
+- view: board
+  say: The shop does not recover. Each restart sends more requests to the remaining Pods.
   notes: The application never crashed. The first Pod that comes back gets all the traffic, and fails its probe again.
-  do: [&delete kubectl delete $(kubectl get pods -o name | head -n 1), wait 90s]
+  wait: 74s
   expect:
     kubectl get pods: {RESTARTS: "2"}
     traffic: {Lost: "*"}

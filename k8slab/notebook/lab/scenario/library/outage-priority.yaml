@@ -42,21 +42,32 @@ steps:
   wait: 10s
   expect:
     kubectl get pods -o jsonpath='{.items[*].spec.priority}': 0 0 0 0
-- predict:
-    question: The report starts six Pods, and two fit. Neither workload names a PriorityClass. How many `shop` replicas stay ready?
+- view: walkthrough
+  predict:
+    question: The report starts six Pods, and two fit. Neither workload names a PriorityClass. What happens to the third?
     choices:
-    - text: Four, because both workloads have the default priority
+    - text: It waits until a Pod finishes, because all have the same priority
       why: The default applies only to new Pods. The running `shop` Pods keep priority 0.
+    - text: It preempts a Pod of the shop
+      right: true
+      why: The report's new Pods have priority 100, and preempt the shop's Pods, which still have 0.
+  say: The scheduler decides within milliseconds.
+  do: instant kubectl create job report --from=cronjob/report
+  # The scene ends with the first preemption, because the next three only repeat it.
+  wait: 4ms
+- view: board
+  predict:
+    question: Three more Pods of the report need room. How many `shop` replicas stay ready?
+    choices:
     - text: Three, because the PodDisruptionBudget requires them
       why: Preemption respects a budget only if it finds other victims.
     - text: None
       right: true
-      why: The report's new Pods have priority 100, and preempt the shop's Pods, which still have 0.
+      why: The scheduler finds no other victims, so it violates the budget.
   say: |
     The report preempts the whole shop.
 
     The replacements have priority 100 too, so they cannot take the room back.
-  do: kubectl create job report --from=cronjob/report
   wait: 20s
   expect:
     kubectl get deployment shop: 0/4
