@@ -34,7 +34,13 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
     own.focusTerminal();
   });
   pinned.node.addEventListener("k8slab-ready", () => document.activeElement === terminal && own.focusTerminal());
-  const toggle = button("", () => show(own.board.isHidden));
+  const toggle = button("", () => {
+    show(own.board.isHidden);
+    if (!BESIDE.matches) return;
+    // The cells get another width, which moves the step out of view.
+    MessageLoop.flush();
+    panel.content.activeCell?.node.scrollIntoView({ block: "nearest" });
+  });
   showShortcut(terminal, "terminal");
   onShortcut(panel.node, (area) => {
     if (area === "task" || pinned.isHidden) return false;
