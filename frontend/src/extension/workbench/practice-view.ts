@@ -198,8 +198,12 @@ export class PracticeView extends Widget {
     const form = this.content.querySelector<HTMLElement>(".k8slab-practice-question");
     if (form) {
       form.querySelector("input")?.focus({ preventScroll: true });
-      // The verdict above the question scrolls into view first, and must not push the question out.
-      setTimeout(() => form.scrollIntoView({ block: "nearest" }), 150);
+      const verdict = this.lastVerb === "answer" ? form.parentElement?.previousElementSibling : null;
+      // `draw` scrolls a moment later too. If the last answer's verdict and the question do not both fit, the verdict wins.
+      setTimeout(() => {
+        form.scrollIntoView({ block: "nearest" });
+        verdict?.scrollIntoView({ block: "nearest" });
+      }, 150);
     } else if (this.lastVerb === "answer") this.content.querySelector<HTMLElement>("button.is-primary")?.focus();
   }
 
