@@ -88,8 +88,10 @@ def _create_the_deployment(learner: LessonLearner) -> None:
     assert "Shift Enter" in bindings and not {"Ctrl Shift 1", "Ctrl Shift 2", "Ctrl Shift 3"} & set(bindings)
     # The focus skips the step's text, so that text describes the editor.
     learner.has_description("ask for three replicas")
+    learner.has_description("--replicas=___. Shift+Enter: Run")
     learner.fill_blank("task-create", "1")
     assert "--replicas=3" not in learner.hears("Not correct yet.*the task needs 3"), "the answer is given away"
+    assert not learner.read("document.activeElement.getAttribute('aria-describedby')"), "the text precedes the verdict"
     learner.tab_to("Run")
     learner.activate("Hint", limit=1)
     learner.hears("^Hint. Write the number in digits")
@@ -115,7 +117,9 @@ def _answer_the_questions(learner: LessonLearner) -> None:
     learner.hears("your prediction: After about a minute.*correct answer: After about six minutes")
 
     learner.go_to_choices("why-wait")
+    assert [text for text in learner.heard if "taints Node" in text] == [], "the scene has talked without the focus"
     learner.press(BOARD)
+    learner.hears("taints Node worker-2 .* Why: .* Which of these fields")
     learner.activate(r"spec\.tolerations.*")
     learner.hears("correct answer: spec.tolerations")
     learner.sees(".k8slab-walkthrough:focus-within")
@@ -123,10 +127,11 @@ def _answer_the_questions(learner: LessonLearner) -> None:
 
     learner.go_to_choices("apply")
     learner.press("Enter")
+    learner.hears("^Now test your prediction")
     learner.sees("button", "^Try 30$")
     learner.press(BOARD)
-    learner.activate("Try 30")
-    learner.hears(r"Replaced after 6 minutes.*Replaced after 8\d seconds")
+    learner.activate("Try 30", limit=0)
+    learner.hears(r"^Original: 300 Replaced after 6 minutes\. What if: 30 Replaced after 8\d seconds\.$")
     learner.hears("correct answer: After about 80 seconds")
     learner.press(TASK)
 
@@ -143,6 +148,7 @@ def _list_nodes_in_the_terminal(learner: LessonLearner) -> None:
     learner.keyboard.type("kubectl get nodes\n")
     learner.hears("worker-3 Ready")
     learner.hears("^✓ Correct")
+    assert " ".join(learner.heard).count("worker-3 Ready") == 1, "the output is repeated"
     learner.sees(".k8slab-terminal [role=listitem]:not([aria-hidden=true] *)", "worker-3")
     learner.press(TASK)
 
@@ -155,7 +161,7 @@ def _solve_the_challenge(learner: LessonLearner) -> None:
     learner.press("Control+a")
     learner.insert(answers(FIRST)["challenge"])
     learner.press("Shift+Enter")
-    learner.hears("^✓")
+    learner.hears("^Correct: 1 of 1 point")
     learner.wait_until(f"{learner.cell('check')}.querySelector('.k8slab-feedback[data-passed=true]')")
 
 

@@ -27,7 +27,7 @@ function linesOf({ text, reason, actor = "", fullNames }: Step): HTMLElement[] {
 
 export class Caption {
   readonly element: HTMLElement = el("div", { class: "k8slab-narration" });
-  private readonly shown: HTMLElement = el("div", { "aria-live": "polite" });
+  private readonly shown: HTMLElement = el("div");
   private fullNames = new Map<string, string>();
 
   constructor() {
@@ -38,9 +38,14 @@ export class Caption {
   show(step: Step): void {
     this.fullNames = new Map(step.fullNames);
     this.element.dataset.kind = step.kind;
-    // A screen reader would repeat a sentence that is put in again.
+    // A sentence that is put in again would lose its selection.
     const lines = el("div", {}, ...linesOf(step));
     if (lines.innerHTML !== this.shown.innerHTML) this.shown.replaceChildren(...lines.childNodes);
+  }
+
+  /** The sentence and the reason. */
+  get texts(): string[] {
+    return [...this.shown.children].map((line) => line.textContent ?? "");
   }
 
   /** Take the height that any of these steps needs, so that the picture below stays in place. */

@@ -53,6 +53,11 @@ export class Histories {
     return !this.other;
   }
 
+  /** Move the focus into the open panel. */
+  focus(): void {
+    this.panel?.focus();
+  }
+
   /** Start again with another walkthrough as the original. */
   reset(original: Walkthrough = {}): void {
     this.dropPanel();

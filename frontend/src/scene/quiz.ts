@@ -35,6 +35,18 @@ export class Quiz {
     return this.choices.matches(":focus-within");
   }
 
+  get verdictText(): string {
+    return this.verdict.textContent ?? "";
+  }
+
+  get questionText(): string {
+    return this.choices.firstChild?.textContent ?? "";
+  }
+
+  focus(options: FocusOptions): void {
+    this.choices.querySelector("button")?.focus(options);
+  }
+
   /** Ask a question after the picture's step. `answered` shows the next step, before the verdict appears. */
   ask(question: Question, answered: (chosen: number) => void): void {
     const { text, choices, targets = [] } = question;

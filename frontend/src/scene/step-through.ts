@@ -2,6 +2,7 @@
 
 import { button, el } from "../../../k8slab/widgets/static/elements.js";
 import { passOn } from "../../../k8slab/widgets/static/host.js";
+import { announce, ownRegion, sentences } from "../announce";
 import { _ } from "../i18n";
 import { Caption } from "./caption";
 import { detailRows } from "./details";
@@ -69,6 +70,9 @@ export class StepThrough {
   });
   private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.fit()));
   private readonly histories: Histories;
+  private readonly announcements = ownRegion();
+  /** The texts of the step that were last offered to a screen reader. */
+  private spoken: string[] = [];
   /** The latest value of the widget's trait, and the first one that was equal to it. */
   private received: Walkthrough | undefined;
   private original: Walkthrough | undefined;
@@ -86,7 +90,7 @@ export class StepThrough {
   constructor(private readonly actions: StepActions) {
     const stage = {
       present: (walkthrough: Walkthrough, step: number, plays = false) => this.present(walkthrough, step, plays),
-      focus: () => this.focus({ preventScroll: true }),
+      focus: () => this.section.focus({ preventScroll: true }),
     };
     this.histories = new Histories(this.picture.element, stage, actions.ask);
     this.next.classList.add("k8slab-next");
@@ -99,7 +103,7 @@ export class StepThrough {
       el("div", { class: "k8slab-step-buttons" }, this.back, this.next, this.player, this.enlarger, this.closer),
       el("div", { class: "k8slab-step-options" }, position, asks, this.opener),
     );
-    const results = el("div", { "aria-live": "polite" }, this.quiz.element, this.outcome, this.remarks);
+    const results = el("div", {}, this.quiz.element, this.outcome, this.remarks);
     const below = el("div", { class: "k8slab-step-results" }, results, this.histories.element, this.details);
     this.section = el(
       "section",
@@ -107,6 +111,7 @@ export class StepThrough {
       el("div", { class: "k8slab-steps" }, this.caption.element, this.bar, below),
       this.picture.element,
       this.list,
+      this.announcements,
     );
     this.element.append(el("style", {}, css), this.section, this.dialog);
     this.listen();
@@ -170,6 +175,8 @@ export class StepThrough {
     if (walkthrough?.offer) this.asks.checked = false;
     this.histories.reset(walkthrough);
     this.present(walkthrough, walkthrough?.first ?? 0);
+    // A scene that a lesson opens must not talk over the lesson's text.
+    if (!origin && !this.section.matches(":focus-within")) this.spoken = this.texts;
     if (!this.steps.length) this.shrink();
     else if (origin) this.enlarge(origin);
     // The board gives the scene its place only after this call.
@@ -214,8 +221,28 @@ export class StepThrough {
     this.show(nearest);
   }
 
+  /** Move the focus to the control that waits for the learner, and announce the step. */
   focus(options: FocusOptions): void {
-    this.section.focus(options);
+    if (this.quiz.isOpen) this.quiz.focus(options);
+    else if (this.histories.isOpen) this.histories.focus();
+    else this.next.focus(options);
+    this.spoken = [];
+    this.speak();
+  }
+
+  private get texts(): string[] {
+    const { quiz, caption, outcome, remarks } = this;
+    const ending = [outcome, remarks].map((node) => node.textContent ?? "");
+    return [quiz.verdictText, ...caption.texts, quiz.questionText, ...ending];
+  }
+
+  /** Announce the texts that have changed. It waits for the verdict, which is shown after the step. */
+  private speak(): void {
+    queueMicrotask(() => {
+      const { texts, spoken } = this;
+      this.spoken = texts;
+      announce(sentences(...texts.filter((text) => !spoken.includes(text))), this.announcements);
+    });
   }
 
   /** Stop all timers, because the widget's view is removed. */
@@ -312,6 +339,7 @@ export class StepThrough {
     this.quiz.ask(question, () => this.show(this.index + 1));
     this.next.textContent = _("Show the answer");
     this.showButtons();
+    this.speak();
   }
 
   /** Ask the lesson's question. The kernel judges the answer, and then sends the later steps. */
@@ -376,6 +404,7 @@ export class StepThrough {
     const told = index === this.walkthrough?.first ? this.walkthrough.question : undefined;
     if (told?.chosen !== undefined) this.quiz.judge(told, told.chosen);
     if (this.histories.showsOriginal) this.actions.moved?.(index);
+    this.speak();
   }
 
   private showButtons(): void {
@@ -386,7 +415,7 @@ export class StepThrough {
     this.opener.disabled = this.quiz.isOpen;
     if (this.quiz.isOpen) this.showDetails(false);
     const awaitsAnswer = this.quiz.isOpen && this.index === this.steps.length - 1;
-    if (awaitsAnswer && this.next.matches(":focus")) this.focus({ preventScroll: true });
+    if (awaitsAnswer && this.next.matches(":focus")) this.section.focus({ preventScroll: true });
     this.next.disabled = awaitsAnswer;
     if (this.quiz.isOpen) return;
     if (this.index === this.steps.length - 1) this.next.textContent = this.closer.hidden ? _("Restart") : _("Done");

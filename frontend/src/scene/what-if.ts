@@ -1,6 +1,7 @@
 // The panel of **What if…?**: another value for a deciding field, and the comparison of the two histories.
 
 import { button, el } from "../../../k8slab/widgets/static/elements.js";
+import { announce, ownRegion, sentences } from "../announce";
 import { _ } from "../i18n";
 import type { Alternative, ChangeableField, FieldControl } from "./alternatives";
 import { copyable } from "./details";
@@ -46,7 +47,8 @@ export class WhatIfPanel {
   private readonly entry: HTMLElement = el("div", { class: "k8slab-entry" });
   private readonly suggestion: HTMLElement = el("div", { class: "k8slab-suggestion" });
   private readonly status: HTMLElement = el("p", { class: "k8slab-try-status", role: "status" });
-  private readonly comparison: HTMLElement = el("div", { class: "k8slab-compared", "aria-live": "polite" });
+  private readonly comparison: HTMLElement = el("div", { class: "k8slab-compared" });
+  private readonly announcements = ownRegion();
   private readonly links: HTMLElement = el("div", { class: "k8slab-try-links" });
   private readonly change: HTMLElement = el("div", { class: "k8slab-change", tabindex: 0, hidden: true });
   private input: ValueInput | undefined;
@@ -80,6 +82,7 @@ export class WhatIfPanel {
       this.links,
       this.change,
       closer,
+      this.announcements,
     );
   }
 
@@ -102,7 +105,8 @@ export class WhatIfPanel {
   }
 
   focus(): void {
-    (this.suggestion.querySelector("button") ?? this.element).focus({ preventScroll: true });
+    if (this.bars) this.bars.focus();
+    else (this.suggestion.querySelector("button") ?? this.element).focus({ preventScroll: true });
   }
 
   /** Mark the history and the step that the scene shows. */
@@ -164,8 +168,7 @@ export class WhatIfPanel {
     if (suggested !== null && !this.bars) {
       this.suggestion.append(button(suggestionText(suggested), suggested, () => this.attempt(suggested), undefined));
     }
-    if (hadFocus && this.bars) this.bars.focus();
-    else if (hadFocus) this.focus();
+    if (hadFocus) this.focus();
   }
 
   private attempt(value: string): void {
@@ -184,6 +187,8 @@ export class WhatIfPanel {
     this.element.classList.toggle("is-comparing", Boolean(this.bars));
     const remarks = notes.map((note) => el("p", { class: "k8slab-try-note" }, ...withCode(note)));
     this.comparison.replaceChildren(...(this.bars ? [this.bars.element, ...remarks] : []));
+    const results = this.comparison.querySelectorAll(".k8slab-history, .k8slab-try-note");
+    announce(sentences(...[...results].map((node) => node.textContent)), this.announcements);
     this.showChange(change);
     this.showSuggestion();
     if (hadFocus) this.focus();

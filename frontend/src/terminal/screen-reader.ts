@@ -1,5 +1,6 @@
 // The terminal's switch for screen readers. The browser remembers it for all terminals.
 
+import { announce, ownRegion } from "../announce";
 import { _ } from "../i18n";
 import { button } from "./dom";
 
@@ -14,6 +15,21 @@ function withStorage<T>(use: (storage: Storage) => T): T | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Announce only the new text of xterm.js's live region. It grows until the next key, and Orca would repeat all of it. */
+export function announceNewOutput(terminal: HTMLElement | undefined): void {
+  const growing = terminal?.querySelector('.live-region[aria-live="assertive"]');
+  if (!growing) return;
+  growing.ariaLive = "off";
+  const region = ownRegion();
+  growing.after(region);
+  let spoken = "";
+  new MutationObserver(() => {
+    const text = growing.textContent ?? "";
+    announce(text.startsWith(spoken) ? text.slice(spoken.length) : text, region);
+    spoken = text;
+  }).observe(growing, { childList: true });
 }
 
 export class ScreenReaderSwitch {

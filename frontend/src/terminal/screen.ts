@@ -5,6 +5,7 @@ import { Unicode11Addon } from "@xterm/addon-unicode11";
 import { type ITheme, Terminal } from "@xterm/xterm";
 import { _, N_ } from "../i18n";
 import { firstCharacter, type Line } from "./readline";
+import { announceNewOutput } from "./screen-reader";
 
 /** Tab completes a command, so the terminal must name the key that moves the focus instead. */
 export const LEAVING = N_("Press Shift+Tab to leave the terminal.");
@@ -74,7 +75,7 @@ export class Screen {
   /** Whether screen readers get the output. xterm.js then ignores text that arrives without a key, such as an emoji. */
   set isReadable(isReadable: boolean) {
     this.terminal.options.screenReaderMode = isReadable;
-    this.describe();
+    this.prepareForScreenReader();
   }
 
   /** Write output above the line being edited. */
@@ -109,7 +110,7 @@ export class Screen {
     if (!this.host.clientWidth || !this.host.clientHeight) return;
     if (!this.terminal.element) {
       this.terminal.open(this.host);
-      this.describe();
+      this.prepareForScreenReader();
     }
     this.terminal.options.fontSize = fontSize(this.host);
     const size = this.fitter.proposeDimensions();
@@ -124,7 +125,8 @@ export class Screen {
     this.run();
   }
 
-  private describe(): void {
+  private prepareForScreenReader(): void {
+    announceNewOutput(this.terminal.element);
     const { textarea, options } = this.terminal;
     textarea?.setAttribute("aria-description", _(options.screenReaderMode ? LEAVING : UNREADABLE));
   }

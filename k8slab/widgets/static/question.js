@@ -21,6 +21,7 @@ function marked(text) {
 function render({ model, el }) {
   const group = `k8slab-question-${model.model_id || Math.random()}`;
   const radios = () => [...el.querySelectorAll("input:enabled")];
+  let drawn = "";
 
   function choice(text, number) {
     const right = model.get("right");
@@ -70,7 +71,19 @@ function render({ model, el }) {
       status.classList.add("next");
       status.append(" ", button);
     }
-    el.replaceChildren(head, list, status);
+    // A screen reader repeats the question whenever the choice that has the focus is replaced.
+    const asked = JSON.stringify([head.textContent, model.get("choices"), model.get("right"), model.get("notes")]);
+    const before = el.querySelector(".status");
+    if (asked === drawn) {
+      radios().forEach((radio, index) => {
+        radio.checked = model.get("chosen") === index + 1;
+        radio.parentElement.classList.toggle("chosen", radio.checked);
+      });
+      el.querySelector("style")?.remove();
+      before.replaceWith(status);
+    } else el.replaceChildren(head, list, status);
+    drawn = asked;
+    if (before && model.get("action") && before.textContent !== status.textContent) announce(model.get("status"));
     takePlace(el, model.get("kept"));
     if (focused) (radios()[place] ?? el.querySelector("input:checked:enabled") ?? el).focus({ preventScroll: true });
   }

@@ -2,12 +2,13 @@
 
 import type { Cell, CodeCell } from "@jupyterlab/cells";
 import type { Notebook } from "@jupyterlab/notebook";
-import { announce, displayedText, liveRegion } from "../../announce";
+import { announce, displayedText, liveRegion, sentences } from "../../announce";
 import { _ } from "../../i18n";
+import { element } from "../../terminal/dom";
 import { forEachCodeCell } from "../notebook/notebooks";
 import { answerFieldOf } from "./answer-field";
 import type { Guide } from "./guide";
-import type { Step } from "./steps";
+import { isEdited, kindOf, type Step } from "./steps";
 
 /** Outputs arrive in pieces, and are rendered a moment later. */
 const SETTLE_MILLISECONDS = 300;
@@ -16,19 +17,30 @@ const MAX_LINES = 3;
 const VERDICT = ".k8slab-task, .k8slab-feedback";
 const TEXT = ".jp-RenderedText";
 
-/** Make a step's text the description of the places that get the focus, which skips over that text. */
-export function describeStep({ cells, stop }: Step): void {
-  const ids: string[] = [];
-  for (const { model, node } of cells) {
-    const text = node.querySelector(".jp-MarkdownOutput");
-    if (!text) continue;
-    text.id ||= `k8slab-text-${Math.random().toString(36).slice(2)}-${model.id}`;
-    ids.push(text.id);
+const uniqueId = () => `k8slab-text-${Math.random().toString(36).slice(2)}`;
+
+/** The description of the places that get the focus, which skips over a step's text. */
+export class StepDescription {
+  /** The part that is no text of the lesson: the cell's commands, and what to press. */
+  readonly node = element("span", { id: uniqueId(), hidden: "" });
+  /** Whether the learner has acted on the step. Its text would then be read again before each verdict. */
+  isHeard = false;
+
+  /** Follow the step's texts and its editor, which are rendered after the step appears. `key` says what to press. */
+  update({ cells, stop }: Step, key: string): void {
+    // A screen reader repeats a description that changes, so it does not follow what the learner types.
+    if (!stop?.editor?.hasFocus() || !isEdited(stop)) {
+      const lines = stop && !kindOf(stop).isHidden ? [...stop.node.querySelectorAll(".cm-line")] : [];
+      const text = sentences(...lines.map((line) => line.textContent), key);
+      if (text !== this.node.textContent) this.node.textContent = text;
+    }
+    const texts = [...cells.flatMap(({ node }) => node.querySelector(".jp-MarkdownOutput") ?? []), this.node];
+    for (const text of texts) text.id ||= uniqueId();
+    const ids = this.isHeard ? "" : texts.map(({ id }) => id).join(" ");
+    const cell = stop ?? cells[0];
+    for (const node of [cell?.node, cell?.node.querySelector(".cm-content"), answerFieldOf(cell)])
+      if (node && node.getAttribute("aria-describedby") !== ids) node.setAttribute("aria-describedby", ids);
   }
-  const cell = stop ?? cells[0];
-  for (const node of [cell?.node, cell?.node.querySelector(".cm-content"), answerFieldOf(cell)])
-    if (node && node.getAttribute("aria-describedby") !== ids.join(" "))
-      node.setAttribute("aria-describedby", ids.join(" "));
 }
 
 function spokenForm(output: HTMLElement): string {

@@ -16,7 +16,7 @@ import { LessonBar } from "./lesson-bar";
 import { activateLinkTargets } from "./links";
 import { PlainCells } from "./plain-cells";
 import { fromChoices, results, Scroller, whole } from "./scroller";
-import { announceResults, describeStep } from "./spoken-step";
+import { announceResults, StepDescription } from "./spoken-step";
 import { isEdited, kindOf } from "./steps";
 
 /** The buttons in their order on the screen, which does not depend on the main action. */
@@ -37,6 +37,7 @@ export class GuidedView {
   private readonly cells: PlainCells;
   private readonly buttons = new Map<Action, HTMLButtonElement>();
   private readonly key = element("span", { class: "k8slab-guide-key" });
+  private readonly description = new StepDescription();
   private readonly note = element("span", {});
   private readonly count = element("span", { class: "k8slab-guide-count", role: "status" });
   private readonly controls = element("div", { class: "k8slab-guide", role: "group", "aria-label": _("Steps") });
@@ -126,7 +127,7 @@ export class GuidedView {
       );
     const all = button(_("Show all"), () => this.choose(true), { class: "k8slab-guide-all" });
     showShortcut(this.controls, "task");
-    this.controls.append(...this.buttons.values(), this.key, this.note, this.count, all);
+    this.controls.append(...this.buttons.values(), this.key, this.note, this.count, all, this.description.node);
     // The notebook would move the focus to its active cell, and take Enter for itself.
     this.controls.dataset.lmSuppressShortcuts = "true";
     for (const type of ["mousedown", "focusin"])
@@ -158,7 +159,6 @@ export class GuidedView {
       }
     }
     this.showAnswer();
-    if (!this.showsAll) describeStep(guide.step);
     const [actions, main] = [this.actions(), this.mainAction()];
     const hadFocus = containsFocus(this.controls);
     for (const [action, node] of this.buttons) {
@@ -170,6 +170,7 @@ export class GuidedView {
     if (hadFocus && (document.activeElement as HTMLElement).hidden) this.focusStep();
     const total = guide.steps.length - 1;
     setText(this.key, main ? _("Shift+Enter: {action}", { action: _(LABELS[main]) }) : "");
+    if (!this.showsAll) this.describeStep();
     setText(this.note, guide.hasOpenChallenge ? _("To finish this lesson, run a right answer to its challenge.") : "");
     const count = guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "";
     if (count !== this.count.textContent)
@@ -178,6 +179,12 @@ export class GuidedView {
       );
     setText(this.count, count);
     this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
+  }
+
+  private describeStep(): void {
+    const { step } = this.guide;
+    const asks = step.stop && kindOf(step.stop).role === "question";
+    this.description.update(step, asks ? _("Shift+Enter: go to the question") : (this.key.textContent ?? ""));
   }
 
   /** Scroll to a question's answer when it appears, because the learner may have acted in the dock's scene. */
@@ -196,6 +203,7 @@ export class GuidedView {
 
   /** Show the current step from its start, and put the keyboard where the learner acts. */
   private goToStep(): void {
+    this.description.isHeard = false;
     this.draw();
     const { cells } = this.guide.step;
     if (!cells.length) return;
@@ -262,6 +270,8 @@ export class GuidedView {
     else if (answer && this.scroller.isBelow(answer)) this.scroller.pageTo(answer);
     else {
       this.seen = this.guide.step.stop;
+      this.description.isHeard = true;
+      this.describeStep();
       this.focusStep();
       await this.guide.perform(action);
     }
