@@ -97,12 +97,12 @@ REPLAYS = {
 }
 
 
-def recorded(name: str) -> Metrics:
+def recorded(event: str) -> Metrics:
     """Return the stored metrics of an event, which equal those of `simulate`. Raises CommandError."""
-    if not isinstance(name, str) or name not in REPLAYS:
+    if not isinstance(event, str) or event not in REPLAYS:
         # i18n: engine
-        raise CommandError(f"there is no replay {name!r}: choose one of {', '.join(REPLAYS)}")
-    return _read_metrics()[name]
+        raise CommandError(f"there is no replay {event!r}: choose one of {', '.join(REPLAYS)}")
+    return _read_metrics()[event]
 
 
 @cache

@@ -101,7 +101,7 @@ def _root(text: str) -> Node:
     except yaml_reader.YamlError as error:
         line = "".join(text.split("\n")[error.line_number - 1 : error.line_number])
         if re.match(r"[ -]*\w+: +\{\{", line):
-            problem = _("A value that starts with `{{` needs quotes around it.")
+            problem = _("A value that starts with a template needs quotes around it.")
             raise RuleError(problem, error.line_number) from None
         raise RuleError(str(error)) from None
     if len(documents) > 1:

@@ -322,7 +322,7 @@ class _Parser:
             while not self._accept("}"):
                 matchers.append(self._matcher())
                 if self._next.text != "}" and not self._accept(","):
-                    raise self._unexpected(_("`,` or `}`"))
+                    raise self._unexpected(_("a comma or a closing brace"))
         return tuple(matchers)
 
     def _matcher(self) -> Matcher:
