@@ -60,6 +60,7 @@ def test_an_error_names_its_line_and_the_fix(text, message):
         rule("(" * 100 + "1" + ")" * 100),
         rule("1" + " + 1" * 2000),
         rule(f'{DOWN}{{deployment=~"(a{{999}}){{999}}"}}'),
+        rule(f'{DOWN}{{deployment=~"a{{999}}"}}'),
         rule(more="  - {alert: Other, expr: vector(1)}\n" * 5),
         rule(more="#" * 20_000),
     ],

@@ -353,7 +353,8 @@ def _unquoted(token: _Token) -> str:
 
 def _check_pattern(pattern: str, at: int) -> None:
     # A counted repetition is expanded when it is compiled, so a short pattern can be a large program.
-    if len(pattern) > MAX_PATTERN or re.search(r"\{[0-9]*,?[0-9]{3}", pattern):
+    counts = re.findall(r"\{(?:[0-9]+,)?([0-9]+),?\}", pattern[:MAX_PATTERN])
+    if len(pattern) + sum(map(int, counts)) > MAX_PATTERN or "){" in pattern:
         raise UnsupportedError(_("Such a large regular expression is not simulated. Simplify it."), at)
     try:
         compiled(pattern)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Literal
 
 from k8slab.base.patterns import compiled
@@ -46,8 +47,14 @@ class Matcher:
     def accepts(self, value: str) -> bool:
         """Return whether a label's value meets the condition. A missing label has the value ""."""
         is_pattern = self.operator.endswith("~")
-        matches = compiled(self.value).fullmatch(value) is not None if is_pattern else value == self.value
+        matches = _matches(self.value, value) if is_pattern else value == self.value
         return matches != self.operator.startswith("!")
+
+
+@lru_cache(maxsize=4096)
+def _matches(pattern: str, value: str) -> bool:
+    """Match a whole value. The events share their labels, and matching is slow in a browser."""
+    return compiled(pattern).fullmatch(value) is not None
 
 
 @dataclass(frozen=True)
