@@ -133,9 +133,11 @@ class Studio:
     def workbench(self) -> None:
         """Save the whole window with an exercise in the workbench."""
         prepare(self.folder / "course")
-        path = "course/exercises/dead-scheduler/exercise.ipynb"
+        path = "course/exercises/settings-that-follow/exercise.ipynb"
         notebook = Notebook(self.browser, self.server, path, is_new_user=True, viewport={"width": 1366, "height": 768})
         notebook.page.set_default_timeout(90_000)
+        notebook.page.get_by_role("button", name="Apply", exact=True).click()
+        notebook.page.get_by_text("created").first.wait_for()
         _type_command(notebook.page.locator("body"))
         notebook.page.wait_for_timeout(4000)
         _save(notebook.page.screenshot(), "workbench")
@@ -221,13 +223,15 @@ class Studio:
         names["lab"].export(IMAGES / "node-failure.gif", start="20s")
 
     def _practice(self, name: str, code: str) -> tuple[Notebook, Practice]:
-        notebook = self._open(name, ["%load_ext k8slab\nfrom k8slab.course import Exam, Incident", code], 1366, 768)
+        cells = ["%load_ext k8slab\nfrom k8slab.course import Exam, Incident", code]
+        notebook = self._open(name, cells, 1366, 768, is_new_user=True)
         notebook.run_all()
         return notebook, Practice(notebook.page)
 
-    def _open(self, name: str, cells: list[str], width: int, height: int) -> Notebook:
+    def _open(self, name: str, cells: list[str], width: int, height: int, is_new_user: bool = False) -> Notebook:
         write_notebook(self.folder / f"{name}.ipynb", *cells)
-        notebook = Notebook(self.browser, self.server, f"{name}.ipynb", viewport={"width": width, "height": height})
+        viewport = {"width": width, "height": height}
+        notebook = Notebook(self.browser, self.server, f"{name}.ipynb", is_new_user=is_new_user, viewport=viewport)
         notebook.page.set_default_timeout(90_000)
         notebook.page.add_style_tag(content=HIDDEN)
         return notebook

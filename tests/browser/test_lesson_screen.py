@@ -6,11 +6,12 @@ import pytest
 from playwright.sync_api import expect
 
 from k8slab.course.publishing.folder import prepare
+from k8slab.course.structure.release import release
 from tests.browser import geometry
 from tests.browser.experiments import type_command
 from tests.browser.guide import GuidedLearner, with_python_kernel
 from tests.browser.jupyter import PATIENCE, write_notebook
-from tests.browser.terminal import Terminal
+from tests.browser.terminal import ROOT, Terminal
 from tests.notebooks.lessons import COURSE, NAMES, load, source
 
 LAPTOP = {"width": 1366, "height": 768}
@@ -35,7 +36,7 @@ EXECUTE = (
 @pytest.fixture(scope="module")
 def course(folder):
     prepare(root := folder / "quiet")
-    for name in (*FIRST_TRACKS, "helm-chart", "self-healing", "project-run"):
+    for name in (*FIRST_TRACKS, "helm-chart", "self-healing"):
         with_python_kernel(root / COURSE.entry(name).place)
     return root
 
@@ -253,8 +254,10 @@ def test_an_exercise_opens_in_the_workbench(visit, shot):
 
 
 @pytest.mark.thorough
-def test_a_milestone_needs_no_menu(visit):
-    page = visit(COURSE.entry("project-run").place)
+def test_a_milestone_needs_no_menu(visit, course):
+    # Only a handout has the text that says how to submit, and it has no home page.
+    with_python_kernel(release(ROOT / "exercises" / "project-run", course / "handout"))
+    page = visit("handout/project-run/exercise.ipynb")
     page.get_by_role("button", name="Start the exercise").click()
     page.locator("#k8slab-dock").get_by_text("nodes Ready").wait_for()
     cell = page.locator(".jp-CodeCell", has_text="exercise.files(")
@@ -262,6 +265,7 @@ def test_a_milestone_needs_no_menu(visit):
     page.locator(".k8slab-file-pane").wait_for()
     expect(cell).to_be_in_viewport()
     assert shown_parts(page) == []
+    expect(page.get_by_role("link", name="← Home")).to_have_count(0)
     with page.expect_download() as download:
         page.locator(".jp-MarkdownCell").get_by_role("button", name="Download notebook").click()
     assert download.value.suggested_filename == "exercise.ipynb"
@@ -288,9 +292,15 @@ def test_an_ordinary_notebook_keeps_the_menus_until_it_shows_an_incident(visit, 
     page.get_by_text("| Idle").wait_for()
     assert shown_parts(page) == list(JUPYTER)
     expect(page.locator(".k8slab-lesson-bar, .k8slab-cell-buttons")).to_have_count(0)
+    page.set_viewport_size(ZOOMED)
     page.locator(".jp-CodeCell .cm-content").press("Shift+Enter")
     page.get_by_text("of requests succeed").wait_for()
     assert shown_parts(page) == []
+    # The terminal has never been visible, and must take the keyboard at once.
+    page.locator(".k8slab-docked:not([inert]) .k8slab-terminal-pane").wait_for(state="attached")
+    page.keyboard.press("Control+Shift+2")
+    Terminal(page).run("k get nodes", "control-plane-1 +Ready")
+    page.set_viewport_size(LAPTOP)
     page.get_by_role("button", name="Show notebook").click()
     expect(page.locator(".jp-CodeCell").first).to_be_visible()
     assert shown_parts(page) == list(JUPYTER)

@@ -1,5 +1,6 @@
 // The layout of the workbench: its panes side by side, stacked, or one at a time in a small window.
 
+import { MessageLoop } from "@lumino/messaging";
 import { SplitPanel, type Widget } from "@lumino/widgets";
 import { _, N_ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
@@ -69,7 +70,10 @@ export class Panes extends SeparatorSplitPanel {
     if (!pane || (this.isTaskOnly && name !== "task")) return false;
     this.current = name;
     if (box && !this.showsOne) box.checked = true;
-    if (pane.isHidden) this.arrange();
+    if (!pane.isHidden) return true;
+    this.arrange();
+    // The terminal cannot take the focus before it has a size, and Lumino would lay it out only in the next frame.
+    MessageLoop.flush();
     return true;
   }
 
