@@ -132,7 +132,7 @@ export class HistoryBars {
       return axis;
     }
     const shared = this.bars[OTHER].chapters.filter(({ start, step }) => start === partsAt && step <= common);
-    const text = el("b", {}, _("The histories part at {time}", { time: timeText(partsAt) }));
+    const text = el("b", {}, _("First difference at {time}", { time: timeText(partsAt) }));
     const [before, after] = [el("span", { class: "k8slab-parting" }), el("span")];
     before.style.width = scale.at(partsAt, shared.length);
     const isLate = scale.share(partsAt) > 0.5;

@@ -149,6 +149,12 @@ class Outcome(NamedTuple):
         return self.text
 
 
+class StuckDeletion(Outcome):
+    """The outcome when workloads have all their replicas, and only Pods that they no longer need cannot be removed."""
+
+    __slots__ = ()
+
+
 class Walkthrough(NamedTuple):
     """The entries of a walkthrough, each with its occurrences, and remarks on what is missing from them.
 

@@ -10,7 +10,7 @@ from k8slab.base.sim.activity import ACTION, HOLD, Subject, subject_of
 from k8slab.base.sim.clock import MILLISECOND, MINUTE, SECOND
 from k8slab.base.sim.waits import Wait
 from k8slab.explain.analysis.fields import field
-from k8slab.explain.walkthrough.model import FAULT, USER, Occurrence, Outcome
+from k8slab.explain.walkthrough.model import FAULT, USER, Occurrence, Outcome, StuckDeletion
 from k8slab.explain.walkthrough.names import listed, objects_name
 from k8slab.explain.walkthrough.placeholders import placeholder_images
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, is_failure, is_open
@@ -58,6 +58,9 @@ def outcome_of(
         later = [*end.schedules(), *end.steady_holds(), *other_timers]
         found = [*end.bad_ends(), *later]
         outcome = Outcome("finished", _("Finished for now.") if later else _("Finished: no known work is left."))
+    elif found[0].is_stuck and (healed := end.healed(found)):
+        text = _("All desired replicas of {objects} are ready, but a deletion is stuck.")
+        outcome = StuckDeletion("stuck", text.format(objects=objects_name(healed)))
     elif found[0].is_stuck:
         outcome = Outcome("stuck", _("Refused.") if found[0].is_own else _("Stuck."))
     else:
@@ -68,7 +71,7 @@ def outcome_of(
         text = _("A placeholder ran in place of the program in {images}, so a real cluster may behave differently.")
         sentences.append(text.format(images=listed(images.values())))
         objects += images
-    return Outcome(outcome.state, " ".join(sentences), tuple(dict.fromkeys(objects)))
+    return outcome._replace(text=" ".join(sentences), objects=tuple(dict.fromkeys(objects)))
 
 
 def _main(found: list[_Finding]) -> list[_Finding]:
@@ -150,6 +153,15 @@ class _End:
         yield from self._findings(holds, lambda one: one.decision is not None and one.decision.rule.is_stuck)
         others = [one for one in self._open if one.what in BACK_OFFS]
         yield from self._findings([*self._timers, *others], lambda one: False)
+
+    def healed(self, found: list[_Finding]) -> tuple[Subject, ...]:
+        """Return the workloads of the Pods in `left`, if deleting those is all that is left and all that was found."""
+        if set(self.left.values()) != {DELETING} or any(subject[0] != "Pod" for subject in self.left):
+            return ()
+        if not all(one.objects and set(one.objects) <= set(self.left) for one in found):
+            return ()
+        workloads = tuple(dict.fromkeys(map(self._timeline.workload, self.left)))
+        return workloads if all(field(self.objects.get(one), "spec.replicas") for one in workloads) else ()
 
     def schedules(self) -> list[_Finding]:
         """Return the sentence about the CronJobs that will run again, if there are any."""

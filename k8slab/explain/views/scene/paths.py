@@ -16,7 +16,7 @@ _ACTORS = {
     FAULT: (N_("Fault"), ""),
     API_SERVER: (N_("API server"), ""),
     SCHEDULER: (N_("Scheduler"), ""),
-    REPEAT: (N_("The same again"), ""),
+    REPEAT: (N_("Earlier steps repeat"), ""),
     "garbage-collector-controller": (N_("Garbage collector"), ""),
     "horizontal-pod-autoscaler-controller": (N_("Autoscaler"), ""),
     "kube-controller-manager": (N_("Controller manager"), ""),

@@ -29,7 +29,7 @@ from k8slab.explain.views.scene.pages import Chooser, Chosen
 from k8slab.explain.views.scene.past import Past, Privacy
 from k8slab.explain.views.scene.prompts import prompts
 from k8slab.explain.views.scene.story import Story
-from k8slab.explain.walkthrough.model import API_SERVER, FAULT, REPEAT, USER, Occurrence
+from k8slab.explain.walkthrough.model import API_SERVER, FAULT, REPEAT, USER, Occurrence, StuckDeletion
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -53,6 +53,8 @@ def storyboard(cluster: Cluster, found: Walkthrough, privacy: Privacy | None = N
     word, tone = _OUTCOMES[found.outcome.state] if found.outcome else ("", Tone.PLAIN)
     if tone == Tone.BAD and moments[-1].first.details.get("sender") == USER:
         word = N_("Refused")
+    elif isinstance(found.outcome, StuckDeletion):
+        word, tone = N_("Old Pod remains"), Tone.WAITING
     pages = [_PageReader(story, page).page() for page in chosen]
     return Storyboard(pages, found.chapters, word and _(word), tone, prompts(story, found, chosen))
 
