@@ -20,7 +20,7 @@ from k8slab.explain.what_if.change import Change, WhatIfError
 COMPONENTS = (*FLAGS, KUBELET, AUTOSCALER, PLUGIN)
 
 
-def is_component(name: str) -> bool:
+def is_known(name: str) -> bool:
     """Return whether a name is a component's. ``kubelet`` means that of every worker, and ``kubelet/NODE`` one."""
     return setup_flags.program_of(name) in COMPONENTS
 
@@ -50,14 +50,14 @@ def with_flag(entries: list[Entry], component: str, flag: str, value: Any) -> tu
 
     Args:
         entries: a whole journal, which starts with the set-up or a saved state.
-        component: a name that `is_component` accepts.
+        component: a name that `is_known` accepts.
         flag: its name, with or without dashes, or a field of the component's configuration file.
         value: the new value. None means the default.
 
     Raises:
         WhatIfError: The flag is unknown or not simulated, or the component would refuse the value.
     """
-    if not is_component(component):
+    if not is_known(component):
         raise WhatIfError(f"there is no component {component!r}: choose from {', '.join(COMPONENTS)}")
     try:
         changed, change = _changed(list(entries), component, flag.lstrip("-"), value)

@@ -75,7 +75,7 @@ def _replayed(record: Record, cluster: Cluster, origin: Origin, since: int | Non
 def _with_flag(record: Record, question: Question) -> tuple[Cluster, Change]:
     from k8slab.explain.what_if import flags
 
-    if not flags.is_component(question.object):
+    if not flags.is_known(question.object):
         raise WhatIfError(
             f"{question.object!r} is no component and no object's name: use kind/name, such as 'deployment/web'"
         )

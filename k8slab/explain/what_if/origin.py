@@ -93,7 +93,7 @@ def is_changeable(name: str, field: str) -> bool:
         return not _REPORTED.match(field) or (field == _GRACE and name.startswith("pod/"))
     from k8slab.explain.what_if import flags
 
-    return flags.is_component(name) and flags.is_changeable(name, field)
+    return flags.is_known(name) and flags.is_changeable(name, field)
 
 
 def origin_of(record: Record, resource: Resource, name: str, namespace: str, field: str, value: Any) -> Origin:

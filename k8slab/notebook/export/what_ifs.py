@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from k8slab.explain.analysis.secret_masking import MASK, SecretMask
-from k8slab.explain.what_if.flags import is_component
+from k8slab.explain.what_if.flags import is_known
 from k8slab.notebook.export.walkthrough import drawn_masked, is_public, masked_walkthrough, names_private_field
 from k8slab.widgets.alternatives import Alternatives, changeable_fields
 
@@ -53,6 +53,6 @@ class _MaskedAlternatives(Alternatives):
         notes = (one for one in change.notes if not any(mask.scope.mentions_other(one) for mask in masks))
         texts = {name: masked(getattr(change, name)) for name in ("instruction", "yaml", "command")}
         # A list's item or a patch may repeat the field's neighbours. A flag's place has only that flag.
-        if not is_component(change.object):
+        if not is_known(change.object):
             texts |= {name: MASK for name in ("yaml", "command") if names_private_field(texts[name])}
         return change._replace(notes=tuple(map(masked, notes)), **texts)
