@@ -8,6 +8,7 @@ import nbformat
 import pytest
 
 from tests.browser.jupyter import Notebook, write_notebook
+from tests.browser.keyboard import BOARD
 
 expect = pytest.importorskip("playwright.sync_api").expect
 
@@ -32,7 +33,13 @@ def test_a_displayed_incident_opens_the_workbench(chromium, server, folder, shot
     )
     notebook = Notebook(chromium, server, "own.ipynb")
     notebook.run_all()
-    solve_incident(notebook.page, 7, 2, lambda: restart(notebook.page), shot)
+    page = notebook.page
+    solve_incident(page, 7, 2, lambda: restart(page), shot)
+    page.get_by_role("button", name="Show notebook").click()
+    expect(page.locator("#k8slab-dock")).to_be_attached()
+    expect(page.locator("#k8slab-dock")).to_be_hidden()
+    page.keyboard.press(BOARD)
+    expect(page.locator("#k8slab-dock .k8slab-view")).to_be_visible(timeout=PATIENCE)
     assert [error for error in notebook.errors if not AFTER_RESTART.fullmatch(error)] == []
     notebook.close()
 

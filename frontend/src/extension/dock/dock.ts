@@ -105,7 +105,8 @@ export class Dock extends StackedPanel {
       const active = this.front && this.docks.get(this.front);
       const offered = Boolean(active?.enabled && !active.isLent && this.fits);
       for (const dock of this.docks.values()) dock.setHidden(!offered || dock !== active);
-      if (offered && !this.offered) this.open();
+      if (offered && !this.offered && active?.staysClosed) this.addToShell();
+      else if (offered && !this.offered) this.open();
       else if (!offered && this.isVisible) this.shell.collapseRight?.();
       this.offered = offered;
       this.changed.emit();
@@ -119,12 +120,15 @@ export class Dock extends StackedPanel {
 
   /** Show the dock. */
   open(): void {
-    if (!this.parent) {
-      this.shell.add(this, "right", { rank: 0 });
-      this.makeRoom();
-    }
+    this.addToShell();
     this.shell.activateById(this.id);
     this.front?.activate();
+  }
+
+  private addToShell(): void {
+    if (this.parent) return;
+    this.shell.add(this, "right", { rank: 0 });
+    this.makeRoom();
   }
 
   /** Move the focus for a shortcut. Jupyter's key bindings would not do, because the widgets suppress them. */

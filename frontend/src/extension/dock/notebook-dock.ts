@@ -23,6 +23,8 @@ export class NotebookDock extends SeparatorSplitPanel {
   readonly terminal: WidgetSlot;
   /** Whether this notebook shows the dock at all. */
   enabled = false;
+  /** Whether the dock opens only on request, because its board could show the cause of an incident. */
+  staysClosed = false;
   private readonly lower = new BoxPanel({ spacing: 0 });
   private readonly toggle = document.createElement("button");
   private terminalOpen = false;

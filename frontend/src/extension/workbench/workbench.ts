@@ -53,6 +53,7 @@ function offerWorkbench(
 
   const leave = (workbench: Workbench) => {
     sessionStorage.setItem(key(), "closed");
+    dock.of(panel).staysClosed = Boolean(courseMetadata(panel).practice) && dock.of(panel).board.isHidden;
     dock.of(panel).takeBack();
     dock.of(panel).board.show();
     workbench.dispose();
