@@ -222,7 +222,7 @@ export class GuidedView {
   /** Select a task's blank, so that typing replaces it. On a touch screen, the keyboard would cover the text. */
   private focusBlank(): void {
     const { stop } = this.guide.step;
-    if (!stop?.editor || !matchMedia("(pointer: fine)").matches) return;
+    if (!stop?.editor || matchMedia("(pointer: coarse)").matches) return;
     const field = answerFieldOf(stop);
     // `focusStep` gives the cell itself the keyboard as soon as the cell is ready.
     if (field?.offsetParent) void stop.ready.then(() => field.focus({ preventScroll: true }));
