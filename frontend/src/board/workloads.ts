@@ -16,6 +16,9 @@ function row(target: string, needsAttention: boolean, title: string, ...parts: (
   return el("span", { class: classes, role: "listitem", "data-key": target, title }, ...parts);
 }
 
+/** Return the button with which the keyboard selects a row. The list handles its click. */
+const nameButton = (name: string): HTMLElement => el("button", { type: "button" }, el("b", {}, name));
+
 const part = (classes: string, text: string): HTMLElement | null =>
   text ? el("span", { class: classes }, text) : null;
 
@@ -30,7 +33,7 @@ function workloadRow(workload: Workload, timers: string[], shownName: string): H
     ready < desired || notes.some((note) => note.isWarning),
     [`${kind} ${namespace}/${name}`, summary, ...notes.map((note) => note.text)].filter(Boolean).join("\n"),
     part("is-detail", kind),
-    el("b", {}, shownName),
+    nameButton(shownName),
     count ? el("span", { class: "k8slab-squares" }, ...squares) : null,
     part("is-detail is-summary", summary),
     part("is-short-form is-summary", numbers),
@@ -63,7 +66,7 @@ function serviceRow(facts: ServiceFact[], shownName: string): HTMLElement {
     facts.some(isBad) || !isLoaded,
     isLoaded ? _("In the last five seconds of lab time") : `Service ${namespace}/${name}`,
     part("", "Service"),
-    el("b", {}, shownName),
+    nameButton(shownName),
     ...facts.map((fact) => part(classOf(fact), fact.summary)),
   );
 }
