@@ -82,17 +82,18 @@ export function commandLog(page: Page): HTMLElement {
     output ? element("pre", isTable(output) ? "table" : "", ...highlighted(output, spans)) : "",
   ]);
   const log = element("div", "log", ...entries);
-  log.tabIndex = 0;
-  return log;
+  return Object.assign(log, { tabIndex: 0, role: "group", ariaLabel: _("Commands") });
 }
 
-const letter = (number: number) => element("b", "letter", String.fromCharCode(64 + number));
+export const letterOf = (number: number) => String.fromCharCode(64 + number);
+const letter = (number: number) => element("b", "letter", letterOf(number));
 
 /** Return the choices of an open question. */
 export function choices(question: Question, chosen: number, choose: (number: number) => void): HTMLElement {
   const buttons = question.choices.map((text, index) => {
     const button = element("button", "choice", letter(index + 1), element("span", "", ...formatted(text)));
     button.type = "button";
+    button.dataset.control = `choice-${index}`;
     button.setAttribute("aria-pressed", String(chosen === index + 1));
     button.addEventListener("click", () => choose(index + 1));
     return button;

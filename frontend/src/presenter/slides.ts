@@ -1,11 +1,12 @@
 // The presenter: the slides of a scenario, their buttons and keys, and text that fits the screen.
 
 import type { AnyModel } from "@anywidget/types";
+import { announce, displayedText, ownRegion, sentences } from "../announce";
 import { addStyle } from "../bundles";
 import { _, pgettext } from "../i18n";
 import { turnWalkthrough } from "../scene/turn";
 import { shareStyles } from "../shadow-dom";
-import { choices, commandLog, element, type Page, paragraphs, verdict } from "./content";
+import { choices, commandLog, element, letterOf, type Page, paragraphs, verdict } from "./content";
 import viewCss from "./slide-views.css";
 import css from "./slides.css";
 import { WhatIf } from "./what-if";
@@ -45,6 +46,10 @@ class Slides {
   /** Notes belong to this view only, so that the presenter can open a second view on another screen. */
   private showsNotes = false;
   private readonly whatIf: WhatIf;
+  /** The slides have their own live region, because full screen silences the page's. */
+  private readonly region = ownRegion();
+  /** The current slide as a screen reader is told it. */
+  private spoken = "";
 
   constructor(
     private model: AnyModel,
@@ -53,7 +58,7 @@ class Slides {
     const { signal } = this.closing;
     signal.addEventListener("abort", shareStyles(root));
     root.classList.add("k8slab-present");
-    root.tabIndex = 0;
+    Object.assign(root, { tabIndex: 0, role: "group", ariaLabel: _("Slides") });
     const draw = () => this.draw();
     this.whatIf = new WhatIf(model, root, draw);
     model.on("change", draw);
@@ -85,6 +90,8 @@ class Slides {
     this.stage = this.root.closest(".k8slab-stage");
     if (!this.stage) return;
     const { signal } = this.closing;
+    this.stage.append(this.region);
+    signal.addEventListener("abort", () => this.region.remove());
     this.stage.dataset.theme = this.model.get("theme");
     this.stage.dataset.lmSuppressShortcuts = "true";
     this.stage.addEventListener("keydown", (event) => this.press(event), { signal, capture: true });
@@ -138,6 +145,7 @@ class Slides {
     const isAtEnd = page.number === page.last && !page.hasWalkthrough;
     const button = (label: string, action: string, title: string, disabled = false) => {
       const made = Object.assign(element("button", `to-${action}`, label), { type: "button", title, disabled });
+      made.dataset.control = action;
       if (label.length === 1) made.setAttribute("aria-label", title);
       made.addEventListener("click", () => this.act(action));
       return made;
@@ -170,6 +178,7 @@ class Slides {
     const chosen: number = this.model.get("chosen");
     const asks = question !== null && !question.right;
     const focused = this.root.contains(document.activeElement);
+    const pressed = this.root.querySelector<HTMLElement>("button:focus-visible")?.dataset.control;
     const text = element("div", "text", element("div", "say", ...paragraphs(asks ? question.text : page.say)));
     if (asks) text.prepend(element("p", "kicker", _("Predict")));
     else if (question) text.append(...verdict(question, chosen));
@@ -190,8 +199,19 @@ class Slides {
     else if (page.lines.length) slide.append(commandLog(page));
     this.root.replaceChildren(this.bar(page), slide);
     this.fit();
-    // The button that had the keyboard was replaced.
-    if (focused) this.root.focus({ preventScroll: true });
+    // All buttons were replaced. After a click the slides get the focus, so that Space and Enter turn them.
+    const successor = this.root.querySelector<HTMLElement>(`[data-control="${pressed}"]:enabled`);
+    if (focused) (successor ?? this.root).focus({ preventScroll: true });
+    this.announceSlide(page, text, asks ? question.choices : []);
+  }
+
+  /** Announce a new slide's text and choices, if this view has the keyboard. Commands and output are left to read. */
+  private announceSlide({ number, last }: Page, text: HTMLElement, offered: string[]): void {
+    const position = _("{number} of {total}", { number, total: last });
+    const lettered = offered.map((choice, index) => `${letterOf(index + 1)}: ${choice.replaceAll("`", "")}`);
+    const spoken = sentences(position, ...displayedText(text).split("\n"), ...lettered);
+    if (spoken !== this.spoken && this.stage?.matches(":focus-within")) announce(spoken, this.region);
+    this.spoken = spoken;
   }
 
   private fit(): void {
