@@ -1,13 +1,16 @@
 // The script of the gradebook's pages, which the server renders.
 
-import { enhanceForms } from "../gradebook/forms";
+import { liveRegion } from "../announce";
+import { enhanceForms, focusResult } from "../gradebook/forms";
 import { listenToKeys } from "../gradebook/keys";
 import { enhanceMarkerName } from "../gradebook/marker-name";
 import { fitPictures } from "../gradebook/pictures";
 import { followProgress } from "../gradebook/progress";
 import { acceptFiles } from "../gradebook/uploads";
 
+liveRegion();
 enhanceForms();
+focusResult();
 enhanceMarkerName();
 listenToKeys();
 fitPictures();

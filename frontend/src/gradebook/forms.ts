@@ -1,5 +1,11 @@
 // Filters, defaults, and the warning before typed text is lost.
 
+import { announce } from "../announce";
+
+/** The number of matches is announced when typing has paused for this long. */
+const TYPING_MILLISECONDS = 500;
+
+let matchTimer = 0;
 const edited = new Set<HTMLFormElement>();
 
 /** Tell whether a form has input that was not saved. */
@@ -56,8 +62,18 @@ export function showNoAnswer(isShown: boolean): void {
   document.querySelector("main")?.append(notice);
 }
 
-function showMatches(rows: string, text: string): void {
-  for (const row of document.querySelectorAll<HTMLElement>(rows)) {
-    row.hidden = !row.textContent?.toLowerCase().includes(text.trim().toLowerCase());
-  }
+/** Move the focus to the result of the form that led to this page. Screen readers skip the live regions of a new page. */
+export function focusResult(): void {
+  const notice = document.querySelector<HTMLElement>(".notice:is([role=alert], [role=status])");
+  if (!notice || document.querySelector("[autofocus]")) return;
+  notice.tabIndex = -1;
+  notice.focus({ preventScroll: true });
+}
+
+function showMatches(selector: string, text: string): void {
+  const rows = [...document.querySelectorAll<HTMLElement>(selector)];
+  for (const row of rows) row.hidden = !row.textContent?.toLowerCase().includes(text.trim().toLowerCase());
+  const count = rows.filter((row) => !row.hidden).length;
+  clearTimeout(matchTimer);
+  matchTimer = window.setTimeout(() => announce(`Rows that match: ${count} of ${rows.length}.`), TYPING_MILLISECONDS);
 }

@@ -1,7 +1,27 @@
 // The keyboard shortcuts of the marking pages.
 
+const SINGLE_KEYS = "k8slab-single-key-shortcuts";
+const YEAR_SECONDS = 365 * 24 * 3600;
+
+/**
+ * Return the checkbox that turns the single-key shortcuts off, which speech input and screen readers may need
+ * (WCAG 2.1.4). The browser remembers it. A page without the checkbox has no such shortcuts.
+ */
+function singleKeySwitch(): HTMLInputElement | null {
+  const box = document.querySelector<HTMLInputElement>("[data-single-keys]");
+  if (!box) return null;
+  // Browsers keep cookies for all ports of a host, and a local gradebook may get another port at each start.
+  box.checked = !document.cookie.split("; ").includes(`${SINGLE_KEYS}=off`);
+  box.addEventListener("change", () => {
+    // biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API needs HTTPS.
+    document.cookie = `${SINGLE_KEYS}=${box.checked ? "on" : "off"}; path=/; max-age=${YEAR_SECONDS}; samesite=lax`;
+  });
+  return box;
+}
+
 /** Handle the shortcuts. Letters and digits count only outside text fields. */
 export function listenToKeys(): void {
+  const singleKeys = singleKeySwitch();
   document.addEventListener("keydown", (event) => {
     const field = (event.target as Element).closest<HTMLInputElement>("input, textarea, select");
     const isTyping = field && !["radio", "checkbox"].includes(field.type);
@@ -13,7 +33,7 @@ export function listenToKeys(): void {
       event.preventDefault();
     } else if (event.key === "Escape") {
       field?.blur();
-    } else if (!(isTyping || event.ctrlKey || event.metaKey || event.altKey)) {
+    } else if (singleKeys?.checked && !(isTyping || event.ctrlKey || event.metaKey || event.altKey)) {
       const target = targetOf(event.key);
       if (!target) return;
       event.preventDefault();

@@ -11,7 +11,9 @@ export function enhanceMarkerName(): void {
   // The name is no text that the warning before leaving the page should protect.
   input.addEventListener("input", (event) => event.stopPropagation());
   input.addEventListener("keydown", (event) => {
-    if (event.key === "Escape") box.open = false;
+    if (event.key !== "Escape") return;
+    box.open = false;
+    box.querySelector("summary")?.focus();
   });
   form.addEventListener("submit", async (event) => {
     event.preventDefault();

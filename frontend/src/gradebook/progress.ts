@@ -1,5 +1,6 @@
 // The progress bar of a grading run.
 
+import { announce } from "../announce";
 import { hasEdits } from "./forms";
 
 /** Update the bar until the run ends. Then show its results, unless that would discard typed text. */
@@ -15,7 +16,9 @@ export async function followProgress(): Promise<void> {
       if (total) [bar.max, bar.value] = [total, done];
       label.textContent = total ? `Graded ${done} of ${total}. You can leave this page.` : "Grading is about to start.";
     } catch {
-      label.textContent = "The gradebook does not answer. Grading resumes when it next starts.";
+      const problem = "The gradebook does not answer. Grading resumes when it next starts.";
+      if (label.textContent !== problem) announce(problem);
+      label.textContent = problem;
     }
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
@@ -23,4 +26,5 @@ export async function followProgress(): Promise<void> {
   label.textContent = "Grading has ended. Save your changes to see the results.";
   // A page with an action in its URL shows a refused form, whose text is not saved either.
   if (!hasEdits() && !new URLSearchParams(location.search).has("action")) location.reload();
+  else announce(label.textContent);
 }

@@ -1,7 +1,7 @@
 """The gradebook on the instructor's computer: a server on the loopback interface that requires a token.
 
 The token is the first part of every path. A cookie would also be sent to other servers on this computer, so the
-only cookie has the marker's name.
+only cookies have the marker's name and whether the single-key shortcuts are on.
 """
 
 from __future__ import annotations

@@ -39,7 +39,7 @@ a { color: inherit; } td ol { margin: .3rem 0; padding-left: 1.4rem; } .note { o
 {% if undecided %}<h2>Needs a decision</h2>
 <p>These submissions have no grade yet. {{ advice | marked }}</p>
 <table>{% for one in undecided %}<tr>
-<td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a><br>
+<td class="name" role="rowheader"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a><br>
 <span class="soft">{{ one.exercise }}</span></td><td>{{ sentence(one.message) | marked }}
 <ol>{% for each in one.alternatives[:5] %}<li>{{ each | string | marked }}</li>{% endfor %}</ol>
 {% if one.alternatives[5:] %}<a href="{{ one.feedback | urlencode }}">All {{ one.alternatives | length }}
@@ -61,13 +61,14 @@ on average{% if part.late %}; {{ part.late }} late{% endif %}</div>
 <div class="soft axis">Points. The number above each bar counts learners.</div>
 {% if part.odd %}<h3>Needs your attention</h3>
 <table>{% for one in part.odd %}<tr>
-<td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
+<td class="name" role="rowheader"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
 <td>{{ headings[one.verdict] }}
 <span class="soft">{% for reason in reasons(one) %}{{ "<br>" | safe if not loop.first }}{{ reason | marked }}
 {% endfor %}</span></td></tr>{% endfor %}</table>{% endif %}
 <h3>Checks, hardest first</h3>
 <table>{% for title, passed, percent in part.checks %}
-<tr><td>{{ title | marked }}</td><td class="number">{{ passed }} of {{ part.results | length }}</td>
+<tr><td role="rowheader">{{ title | marked }}</td>
+<td class="number">{{ passed }} of {{ part.results | length }}</td>
 <td class="number"><div class="bar"><div style="width:{{ percent }}%"></div></div></td></tr>{% endfor %}</table>
 {% if part.mistakes %}<h3>Common mistakes</h3>
 <table>{% for title, told, learners in part.mistakes %}
@@ -83,7 +84,7 @@ learners who study together or use the same source also look like this.</p>
 {{ pair.lines | length }} lines</summary><pre>{{ pair.lines[:20] | join("\n") }}</pre></details>{% endfor %}{% endif %}
 <h3>All learners</h3>
 <table>{% for one in part.everybody %}<tr>
-<td class="name"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
+<td class="name" role="rowheader"><a href="{{ one.feedback | urlencode }}">{{ name_of(one) }}</a></td>
 <td class="number">{{ "%g" % one.score | round(2) }} of {{ "%g" % one.max_score | round(2) }}</td>
 <td class="number"><div class="bar"><div style="width:{{ percent_of(one) }}%"></div></div></td>
 <td class="soft">{{ one.flags | select("in", part.notes) | join(" ") | marked }}</td></tr>{% endfor %}</table>
