@@ -127,7 +127,7 @@ def _goals(course: Course) -> str:
     options = "".join(f'<option value="{one.name}">{escape(one.title)}</option>' for one in course.tracks)
     return (
         f'<div class="goal"><label for="goal">{_("What is your goal?")}</label><select id="goal">{options}</select>'
-        f'<p id="goal-summary" aria-live="polite">{escape(course.tracks[0].summary)}</p>'
+        f'<p id="goal-summary">{escape(course.tracks[0].summary)}</p>'
         f'<script id="tracks" type="application/json">{data}</script></div>'
     )
 

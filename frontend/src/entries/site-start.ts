@@ -38,6 +38,7 @@ async function loadSandbox(): Promise<void> {
 
 /** Show the sandbox in place of the page if the address names it. */
 function followFragment(): void {
+  document.title = wantsSandbox() ? `${_("Sandbox")} · k8slab` : pageTitle;
   if (document.documentElement.classList.toggle("is-sandbox", wantsSandbox())) void loadSandbox();
   else document.getElementById(location.hash.slice(1))?.scrollIntoView();
 }
@@ -49,6 +50,7 @@ async function warnWithoutStorage(): Promise<void> {
   part("#storage-notice").replaceChildren(storageNotice(), " ", ...newTabLinks());
 }
 
+const pageTitle = document.title;
 const replay = new DemoReplay();
 const kernel = startKernel();
 let hasSandbox = false;

@@ -51,6 +51,12 @@ export class Panes {
     this.onSelect?.();
   }
 
+  /** Give the terminal or the board the keyboard, and show the board if it is hidden. */
+  focus(area: "terminal" | "board"): void {
+    if (area === "board") this.select("board");
+    this.places[area].querySelector(".k8slab-terminal, .k8slab-view")?.dispatchEvent(new Event("k8slab-focus"));
+  }
+
   /** Return a checkbox that hides the board, which makes room for an editor in the terminal. */
   boardToggle(): HTMLElement {
     const box = this.hasBoard;

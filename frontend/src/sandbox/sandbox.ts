@@ -118,6 +118,10 @@ export class Sandbox {
     else await this.run(async () => this.isNew && this.autosave?.write && this.reset());
   }
 
+  focus(): void {
+    this.layout.focus();
+  }
+
   /** Close the dialogs, which would block the page while the sandbox is hidden. */
   closeDialogs(): void {
     this.layout.closeDialogs();
@@ -268,8 +272,8 @@ export class Sandbox {
 
   private cover(text: string, ...actions: HTMLElement[]): void {
     this.autosave = undefined;
-    this.panes.clear();
     this.layout.cover(text, ...actions);
+    this.panes.clear();
   }
 
   private connect(): void {

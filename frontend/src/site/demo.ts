@@ -1,6 +1,7 @@
 // The cluster at the top of the first page: a replay at first, and then a live one with a button that fails a node.
 // Its Python side is lite/embed/start.py.
 
+import { announce, liveRegion, sentences } from "../announce";
 import { _ } from "../i18n";
 import type { DemoReplay, Step } from "./demo-replay";
 import type { Kernel } from "./kernel";
@@ -24,6 +25,7 @@ export class Demo {
   ) {}
 
   async start(): Promise<void> {
+    liveRegion();
     this.ready = this.prepare();
     void this.replay.follow((step) => this.clicks % 2 || this.say(step ?? this.healthy));
     this.button.addEventListener("click", ({ detail }) => {
@@ -61,20 +63,18 @@ export class Demo {
   private async click(): Promise<void> {
     const click = ++this.clicks;
     const isReset = click % 2 === 0;
-    // Screen readers announce only the steps that the visitor has asked for.
-    part(".caption p").ariaLive = "polite";
     this.button.classList.toggle("is-primary", isReset);
     this.button.textContent = isReset ? this.failLabel : _("Reset the cluster");
-    if (isReset) this.say(this.healthy);
+    if (isReset) this.answer(this.healthy);
     else if (!this.root.dataset.python)
-      this.say({ title: _("Starting the cluster"), text: _("The node will fail in a moment.") });
+      this.answer({ title: _("Starting the cluster"), text: _("The node will fail in a moment.") });
     const kernel = (await this.ready) as Kernel;
     if (click !== this.clicks) return;
     this.goLive();
     await kernel.call("reset_demo");
     for (let last = isReset; !last && click === this.clicks; ) {
       const step = await kernel.call<Step>("next_demo_step");
-      if (click === this.clicks) this.say(step);
+      if (click === this.clicks) this.answer(step);
       last = step.last;
     }
   }
@@ -84,11 +84,18 @@ export class Demo {
     this.text.textContent = text;
   }
 
+  /** Show a step that the visitor has asked for. Only these are announced, and not those of the replay. */
+  private answer(step: Omit<Step, "last">): void {
+    this.say(step);
+    announce(sentences(step.title, step.text));
+  }
+
   /** Report a failure of Python below the board, so that a replay keeps its captions. */
   private showError(error: unknown): void {
     this.root.dataset.python = "failed";
     this.button.disabled = true;
     this.status.textContent = describe(error);
+    announce(describe(error));
     if (this.clicks % 2 && this.root.dataset.state !== "live") this.say(this.healthy);
     this.clicks = 0;
   }

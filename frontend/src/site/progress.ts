@@ -1,6 +1,7 @@
 // The learner's progress on the first page. `k8slab.course.records.progress` keeps it in a file beside the notebooks, and
 // JupyterLite stores those files in IndexedDB.
 
+import { announce } from "../announce";
 import { _ } from "../i18n";
 import { type Candidate, type Entry, nextStep, type Records } from "../next-step";
 import { splitFormat } from "../record-format";
@@ -111,6 +112,7 @@ function askForGoal(select: HTMLSelectElement, steps: Step[], records: Records, 
     choice = { name: select.value, at: new Date().toISOString() };
     remember(choice);
     show(choice);
+    announce(part("#goal-summary").textContent ?? "");
   });
 }
 

@@ -35,9 +35,12 @@ export async function startSandbox(kernel: Kernel): Promise<void> {
     },
   });
   part("#workspace").replaceChildren(sandbox.node);
+  // The link that has opened the sandbox is hidden now. A frame must not take the keyboard from the page around it.
+  if (document.hasFocus()) sandbox.focus();
   addEventListener("hashchange", () => {
     sandbox.closeDialogs();
     if (!wantsSandbox()) return;
+    if (!sandbox.node.matches(":focus-within")) sandbox.focus();
     const link = sharedLink();
     void (link === openedLink ? sandbox.welcome() : sandbox.open(link));
     openedLink = link ?? openedLink;

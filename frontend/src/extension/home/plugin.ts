@@ -9,6 +9,7 @@ import { PromiseDelegate } from "@lumino/coreutils";
 import { BoxLayout, Widget } from "@lumino/widgets";
 import { addStyle } from "../../bundles";
 import { _ } from "../../i18n";
+import { keepingFocus } from "../../keep-focus";
 import { nextStep } from "../../next-step";
 import { button, element } from "../../terminal/dom";
 import { CHOICE, suggestion } from "../../tracks";
@@ -151,7 +152,7 @@ class Home extends Widget {
     const [slot, html] = [this.slots.get(name), nodes.map((node) => node.outerHTML).join("")];
     if (!slot || slot.html === html) return;
     slot.html = html;
-    slot.node.replaceChildren(...nodes);
+    keepingFocus(slot.node, this.node, () => slot.node.replaceChildren(...nodes));
   }
 
   private markdown(text: string): HTMLElement {
@@ -222,9 +223,11 @@ async function showHome(panel: NotebookPanel, app: JupyterFrontEnd): Promise<voi
   delayKernel(panel, left.promise);
   const parts = [panel.toolbar, panel.contentHeader, panel.content];
   const leave = () => {
+    const hadFocus = home.node.matches(":focus-within");
     home.dispose();
     wantQuiet(app, panel, false);
     for (const part of parts) part.show();
+    if (hadFocus) panel.activate();
     left.resolve();
   };
   const home: Home = new Home(panel, app, leave);

@@ -4,7 +4,7 @@ import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/applica
 import { PageConfig, PathExt, URLExt } from "@jupyterlab/coreutils";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { setTranslation, type Translation } from "../../i18n";
-import { forEachNotebook, sitePage } from "./notebooks";
+import { courseMetadata, forEachNotebook, sitePage } from "./notebooks";
 
 /** A link to the start page in another language, whose code `k8slab/course/lessons/path.py` puts into the link's title. */
 const SWITCH = 'a[title^="language: "]';
@@ -29,6 +29,13 @@ async function loadTranslation(): Promise<void> {
   setTranslation(translation);
   // The browser site's own extension (lite.js) uses the same messages.
   Object.assign(globalThis, { k8slabMessages: translation.messages });
+}
+
+/** Tell screen readers the language of a course notebook's cells, which may differ from JupyterLab's. */
+async function markLanguage(panel: NotebookPanel): Promise<void> {
+  await panel.context.ready;
+  const { lesson, exercise, language = "en" } = courseMetadata(panel);
+  if ((lesson || exercise) && language !== pageLanguage()) panel.content.viewportNode.lang = language;
 }
 
 /** Save all notebooks, and open a start page with JupyterLab in its language. */
@@ -64,6 +71,7 @@ export const languagePlugin: JupyterFrontEndPlugin<void> = {
       void switchTo(app, tracker, code, path);
     };
     forEachNotebook(tracker, (panel) => panel.node.addEventListener("click", (event) => onClick(panel, event), true));
+    forEachNotebook(tracker, markLanguage);
     await loadTranslation().catch(console.warn);
     markLoaded();
   },

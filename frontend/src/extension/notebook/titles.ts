@@ -1,9 +1,9 @@
 // The tabs of lessons and exercises show their titles, because every exercise's file is called exercise.ipynb.
 
-import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
+import type { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { INotebookTracker, type NotebookPanel } from "@jupyterlab/notebook";
 import { _, language } from "../../i18n";
-import { courseMetadata, forEachNotebook, isHome } from "./notebooks";
+import { courseMetadata, forEachNotebook, isHome, sitePage } from "./notebooks";
 
 /** Return a course notebook's title, without the word "Exercise", which would fill a narrow tab. */
 export function titleOf(notebook: NotebookPanel): string | undefined {
@@ -31,10 +31,26 @@ export async function showTitle(notebook: NotebookPanel, change = (title: string
   notebook.disposed.connect(() => style.remove());
 }
 
+/** Give the browser's tab the title of the course notebook in front, in place of its file name. */
+function nameBrowserTab({ shell }: JupyterFrontEnd): void {
+  const rename = () => {
+    const heading = shell.currentWidget?.title.dataset.k8slab;
+    const title = `${heading} · k8slab`.replace(/\s+/g, " ").trim();
+    if (heading && document.title !== title) document.title = title;
+  };
+  // JupyterLab sets the title again whenever it saves its layout, as it does when another tab comes to the front.
+  new MutationObserver(rename).observe(document.head, { childList: true, subtree: true });
+  shell.currentChanged?.connect(rename);
+}
+
 export const titlesPlugin: JupyterFrontEndPlugin<void> = {
   id: "k8slab:titles",
   description: "Shows the titles of lessons and exercises in their tabs.",
   autoStart: true,
   requires: [INotebookTracker],
-  activate: (_app, tracker: INotebookTracker) => forEachNotebook(tracker, showTitle),
+  activate(app, tracker: INotebookTracker) {
+    // The site's page for one notebook has its own title (`site/branding.ts`).
+    if (sitePage() !== "notebooks") nameBrowserTab(app);
+    forEachNotebook(tracker, showTitle);
+  },
 };
