@@ -74,7 +74,8 @@ _PAGE = """<!doctype html>
 {% for comment in result.comments %}<p class="note"><b>{{ labels.comment }}</b> {{ comment }}</p>{% endfor %}
 {% for test in result.tests if not is_undecided %}
 <article class="{{ test.status }}">
-<header><span role="heading" aria-level="2">{{ "✓" if test.status == "passed" else "✗" }} {{ shown(test.title) | marked }}</span>
+<header><span role="heading" aria-level="2">
+{{- "✓" if test.status == "passed" else "✗" }} {{ shown(test.title) | marked }}</span>
 <span>{% if test.by_hand and not test.is_criterion %}{{ labels.by_hand }} {% endif %}
 {{ "%g" % test.score | round(2) }} / {{ "%g" % test.max_score | round(2) }}</span></header>
 {% if test.status != "passed" %}<p>{{ shown(test.output) | marked }}</p>
