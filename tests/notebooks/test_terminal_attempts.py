@@ -23,7 +23,7 @@ UNRELATED = {
     "get": ["kubectl get pods", "kubectl get deployments,services -A", "kubectl get nonsense"],
     "describe": ["kubectl describe deployments", "kubectl describe nodes"],
     "explain": ["kubectl explain pod.spec", "kubectl scale --help", "ls /etc/kubernetes"],
-    "lease": ["kubectl create lease -h", "kubectl annotate serviceaccount default -n kube-node-lease note=mine"],
+    "serviceaccount": ["kubectl annotate serviceaccount default -n kube-node-lease note=mine"],
 }
 
 

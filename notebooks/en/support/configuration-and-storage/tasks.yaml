@@ -303,6 +303,9 @@ courier:
     has: (?s)\A(?=.*courier)(?=.*worker-\d)(?=.*[\s=]3\b|3\b)
     hint: The output does not show all three values. The names of variables are case-sensitive.
     wrong: {fee: FEE}
+  - sent: api
+    has: ^\w+ pods/exec default courier
+    hint: Run `printenv` in the container, with `kubectl exec`.
 
 restart:
   hint: The main process has the ID 1. Use `kubectl exec` to run `kill` in a shell, with `sh -c`.

@@ -124,8 +124,11 @@ stale:
     hint: The Deployment `web` must keep its two replicas.
     wrong:
       delete pods: delete deployments
-  - python: not any(pod.metadata.name in str(lab.list("endpointslices")) for pod in observe.pods(lab, "app=web"))
+  - python: >-
+      not {pod.metadata.name for pod in observe.pods(lab, "app=web")}
+      & {one.targetRef.name for found in lab.list("endpointslices") for one in found.endpoints or () if one.targetRef}
     hint: An old Pod of `web` still exists.
+    wrong: {app=web: app=wbe}
   - get: service/web
     hint: Keep the Service `web`.
 
