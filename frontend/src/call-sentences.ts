@@ -28,7 +28,7 @@ const CALLS: Sentences = [
     /^images\.protect\("(?<registry>[^"]+)", username="(?<user>[^"]+)", password="(?<password>[^"]+)"\)$/,
     N_("Make {registry} require the user name {user} and the password {password}"),
   ],
-  [/^etcd$/, N_("Show etcd's members and revision")],
+  [/^etcd$/, N_("Show the state of etcd")],
   [/^etcd\.view\(\)$/, N_("Step through etcd's messages")],
   [/^etcd\.get\("(?<key>[^"]+)"\)\.data$/, N_("Read {key} from etcd")],
   [

@@ -16,9 +16,9 @@ def open_lesson(chromium, server, folder, shot):
     page = context.new_page()
 
     def open_(name):
-        prepare(root := folder / "blanks")
+        prepare(root := folder / name)
         with_python_kernel(root / COURSE.entry(name).place)
-        page.goto(f"{server.url}/lab/workspaces/blanks/tree/blanks/{COURSE.entry(name).place}?reset")
+        page.goto(f"{server.url}/lab/workspaces/{name}/tree/{name}/{COURSE.entry(name).place}?reset")
         learner = GuidedLearner(page, name, lambda step: shot(page, f"{name}-{step}"))
         learner.button("Start").wait_for()
         learner.press("Start")

@@ -308,7 +308,7 @@ pod-network:
     right: [kubectl get ds -A -o json]
     wrong: [[kubectl get serviceaccounts -n kube-system, get daemonsets, -n]]
   trace-broken:
-    right: ["kubectl exec pod/client -- traceroute -n 10.244.2.2", "kubectl exec client -- wget -T 3 -qO- 10.244.2.2"]
+    right: ["kubectl exec pod/client -- traceroute -n 10.244.2.2", 'lab.packet("pod/client", far_ip)']
     wrong: [["kubectl exec client -- traceroute -m 3 192.168.0.12", not the request]]
   direct:
     right:
@@ -662,10 +662,11 @@ service-forwarding:
     right: [{service web: svc/web --type=merge}]
     wrong: [[{'"Local"': '"Local", "internalTrafficPolicy": "Local"'}, inside the cluster]]
   dropped:
-    right: [{"http://": ""}, "wget -T 3 -qO- worker-1:30080"]
+    right: [{"http://": ""}, 'lab.packet("internet", "http://192.168.0.11:30080")']
     wrong: [[{":30080": ""}, port 30080]]
   outside:
     right:
+    - lab.browser("http://192.168.0.11:30080")
     - {"http://": ""}
     wrong:
     - [{"0.11": "0.12"}, "no page"]

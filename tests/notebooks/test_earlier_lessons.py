@@ -69,3 +69,20 @@ def test_the_alerts_of_release_1_3_keep_their_tasks_and_their_challenge(shell, r
     assert [result.passed for result in shell.k8slab_tasks.results] == [True] * 2
     assert "alert: ShopRequestsFailing" in results["rule"].text
     assert results["check"].passed
+
+
+#: The tasks of release 1.3.0 that asked for Python on a Raft model, after the cells that prepare it.
+RAFT_CELLS = [
+    '%load_ext k8slab\nfrom k8slab import Lab\nfrom k8slab.course import Lesson\nlesson = Lesson("high-availability")',
+    'lab = Lab(workers=1)\nring = lab.etcd.ring(3).time_out("a").settle().write("x").settle()',
+    'ring.cut("a", "b").cut("a", "c").write("y").settle()',
+    '# task: heal\nring.run(60)\nring.write("z").settle()\nring.heal().run(5)',
+    '# task: two-sites\nsites = lab.etcd.ring(4)\nsites.time_out("a").settle()\n'
+    'sites.cut("a", "c").cut("a", "d").cut("b", "c").cut("b", "d")\nsites.write("x").run(60)',
+]
+
+
+def test_the_retired_raft_tasks_still_accept_their_answers_in_python(shell, run_cell):
+    for source in RAFT_CELLS:
+        run_cell(source)
+    assert [result.passed for result in shell.k8slab_tasks.results] == [True] * 2

@@ -20,7 +20,7 @@ from tests.notebooks.lessons import COURSE, NAMES, ROOT, STAGES, cells, load, so
 LESSONS = [name for name in NAMES if name not in STAGES]
 #: A call, an attribute, an assignment, an import, a magic, or a line of a statement that has several.
 PYTHON = re.compile(r'\w+\(|\w+\.\w+|\w+ = |(from|import|def|class) |[@%]\w|""",|\s+\w+=.*\)$')
-#: The board has a button for each of these calls.
+#: A challenge can be solved with the board's buttons for these calls.
 BUTTONS = re.compile(r'lab\.(fail_node|recover_node)\("[\w-]+"\)$')
 WAIT = re.compile(r'lab\.run\("\w+"\)$')
 #: These cells describe how to connect the lab to real tools, which no task requires.
@@ -63,7 +63,9 @@ def is_python_line(line):
 
 def shown_cells(name):
     """Yield the ID, the given lines and the lines of each cell that the learner sees, and of each answer."""
-    tasks, code, given = load_tasks(COURSE.entry(name).support), cells(name, "code"), []
+    tasks, given = load_tasks(COURSE.entry(name).support), []
+    # `cells` would fill in the answers, which must not count as given.
+    code = [cell for cell in load(COURSE.entry(name).path)["cells"] if cell["cell_type"] == "code"]
     for cell, (_role, is_hidden) in zip(code, kinds(code), strict=True):
         if is_hidden or teaches_python(cell):
             continue
@@ -76,7 +78,9 @@ def shown_cells(name):
             answer = source(cell) if is_solution else tasks[task_of(cell)].answer
             # The learner edits the target of a challenge's fault, and may always leave out a wait.
             blanks = [re.sub(r'^(lab\.faults\.\w+)\(".*"\)$', r'\1("___")', line) for line in given if is_solution]
-            own = [line for line in answer.splitlines() if not WAIT.match(line) and not BUTTONS.match(line)]
+            own = [line for line in answer.splitlines() if not WAIT.match(line)]
+            if is_solution:
+                own = [line for line in own if not BUTTONS.match(line)]
             yield f"the answer to {cell['id']}", given + blanks, "\n".join(own)
 
 

@@ -16,7 +16,7 @@ prices:
       pear=2: pear:2
 
 then:
-  hint: The output of the first task ends with the revision at that time. Write its number.
+  hint: The cell above saved the revision under a name. Write that name.
   answer: lab.etcd.get("/registry/configmaps/default/prices", revision=before).data
   checks:
   - python: result["apple"]
@@ -24,7 +24,7 @@ then:
     or:
       python: result.data["apple"]
       is: 3
-    hint: This is not the old price. Use the revision that the first task showed.
+    hint: This is not the old price. The saved revision is named `before`.
     causes:
     - cell: source
       has: '["'']before'

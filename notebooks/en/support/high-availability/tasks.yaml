@@ -83,7 +83,7 @@ lease-duration:
     # Answer: 15
 
 first-failure:
-  hint: The table of etcd's members above shows which one is the leader. Write the name of its node.
+  hint: The picture of etcd's members above shows which one is the leader. Write the name of its node.
   answer: |
     lab.fail_node("control-plane-1")
     kubectl scale deployment shop --replicas=3
@@ -93,7 +93,7 @@ first-failure:
   wait: 0s
   checks:
   - python: '[name for name, kubelet in lab.cluster.kubelets.items() if not kubelet.powered] == ["control-plane-1"]'
-    hint: Cut the power to the leader only. The table of etcd's members above names its node.
+    hint: Cut the power to the leader only. The picture of etcd's members above names its node.
     wrong:
       control-plane-1: control-plane-3
 
@@ -137,7 +137,7 @@ lost-write:
   find:
     python: '[value for value in "xyz" if f" {value}(" not in repr(ring)]'
     wrong: x
-  hint: Compare the column `LOG` with the three values that were written, `x`, `y` and `z`.
+  hint: Compare the logs with the three values that were written, `x`, `y` and `z`.
   answer: |
     # Answer: y
 heal:
@@ -159,7 +159,7 @@ stored-by:
   find:
     python: '[member.name for member in sites.members if any(value == "x" for _term, value in member.log)]'
     wrong: c, d
-  hint: Read the column `LOG`. A member can store a value that is not committed.
+  hint: Look for `x` in each log. A member can store a value that is not committed.
   answer: |
     # Answer: a, b
 two-sites:
