@@ -280,7 +280,7 @@ export class Cards {
     const namespace = replica.spaceOf(slot);
     if (twoLines && namespace !== "default" && !replica.namespace)
       write(_("in {namespace}", { namespace }), "muted", statusSize, 400, 6);
-    if (isNew) write(_("new"), "accent", statusSize, 600);
+    if (isNew) write(_("new"), "blue-line", statusSize, 600);
     if (!revision) return;
     const mark = { x: right - badge + 4, y: baseline - 12.5, w: badge - 4, h: 16 };
     painter.text(

@@ -3,7 +3,7 @@
 import type { ITheme } from "@xterm/xterm";
 import { colour } from "../theme";
 
-const LIGHT = { red: "#b3261e", green: "#00795a", yellow: "#857a00", blue: "#005a8d", magenta: "#a34d7e" };
+const LIGHT = { red: "#b3261e", green: "#00795a", yellow: "#756b00", blue: "#005a8d", magenta: "#a34d7e" };
 const DARK = { red: "#ff7b72", green: "#1fc497", yellow: "#f0e442", blue: "#56b4e9", magenta: "#dd93bb" };
 
 const [DARK_SYSTEM, FORCED] = ["(prefers-color-scheme: dark)", "(forced-colors: active)"];

@@ -1,7 +1,7 @@
 """The light and dark colour themes of all views, and the CSS that switches between them.
 
-The state colours are the Okabe-Ito palette, which is colour-blind safe. Each has a stroke with at least 3:1 contrast to
-the theme's background, because yellow on white and blue on black would be hard to see.
+The state colours are the Okabe-Ito palette, which is colour-blind safe. Each has a variant for strokes and text with at
+least 4.5:1 contrast to the theme's background, because yellow on white and blue on black would be hard to see.
 """
 
 from __future__ import annotations
@@ -32,11 +32,11 @@ COLOURS: dict[str, tuple[str, str]] = {
     "green": ("#009e73", "#009e73"),
     "green-line": ("#00795a", "#1fc497"),
     "yellow": ("#f0e442", "#f0e442"),
-    "yellow-line": ("#857a00", "#f0e442"),
+    "yellow-line": ("#756b00", "#f0e442"),
     "sky": ("#56b4e9", "#56b4e9"),
-    "sky-line": ("#1f7fb8", "#56b4e9"),
+    "sky-line": ("#1a6fa3", "#56b4e9"),
     "orange": ("#e69f00", "#e69f00"),
-    "orange-line": ("#a06c00", "#f0b429"),
+    "orange-line": ("#8c5e00", "#f0b429"),
     "vermillion": ("#d55e00", "#d55e00"),
     "vermillion-line": ("#b04b00", "#ff7f2a"),
     "purple": ("#cc79a7", "#cc79a7"),

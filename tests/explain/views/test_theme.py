@@ -12,6 +12,7 @@ from k8slab.explain.views.state import STATES
 from k8slab.explain.views.theme import COLOURS, colour, theme_css
 
 OKABE_ITO = {"#0072b2", "#e69f00", "#009e73", "#d55e00", "#cc79a7", "#56b4e9", "#f0e442", "#999999"}
+TEXT_COLOURS = ["muted", "accent", "actor", *(token for token in COLOURS if token.endswith("-line"))]
 ROOT = Path(__file__).parents[3]
 COLOUR_LITERAL = re.compile(
     r"(?<![\w&])#(?:[0-9a-f]{3,4}|[0-9a-f]{6}|[0-9a-f]{8})(?![\w-])|\b(?:rgb|hsl)a?\(\s*\d", re.IGNORECASE
@@ -44,7 +45,7 @@ def test_every_state_stands_out_from_its_background(state, theme):
 
 
 @pytest.mark.parametrize("theme", [0, 1], ids=["light", "dark"])
-@pytest.mark.parametrize(("token", "least"), [("ink", 7), ("muted", 4.5), ("vermillion-line", 4.5), ("orange-line", 4)])
+@pytest.mark.parametrize(("token", "least"), [("ink", 7), ("faint", 3), *((token, 4.5) for token in TEXT_COLOURS)])
 def test_texts_can_be_read(token, least, theme):
     for ground in ("card", "panel"):
         assert contrast(COLOURS[token][theme], COLOURS[ground][theme]) >= least

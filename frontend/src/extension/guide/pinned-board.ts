@@ -63,7 +63,7 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   PHONE.addEventListener("change", arrangeBar);
   panel.disposed.connect(() => PHONE.removeEventListener("change", arrangeBar));
   pinned.addClass("k8slab-pinned");
-  pinned.node.append(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle, menu));
+  const buttons = pinned.node.appendChild(element("div", { class: "k8slab-pinned-buttons" }, terminal, toggle, menu));
   // A phone's keyboard leaves no room for the board. It comes back with the cell's result, not under a finger.
   let isFolded = false;
   const fold = ({ target }: Event) => {
@@ -89,10 +89,11 @@ export function pinBoard(panel: NotebookPanel, dock: Dock, bar: Widget): void {
   pinned.hide();
   // `guide.css` sets the height, which also grows for an object's details.
   const observer = new ResizeObserver(() => {
+    pinned.node.style.setProperty("--k8slab-buttons-width", `${buttons.offsetWidth}px`);
     panel.fit();
     if (!pinned.parent) MessageLoop.sendMessage(pinned, Widget.ResizeMessage.UnknownSize);
   });
-  observer.observe(pinned.node);
+  for (const node of [pinned.node, buttons]) observer.observe(node);
 
   const arrange = () => {
     place(panel, pinned);
