@@ -11,11 +11,11 @@ from tests.browser import geometry
 
 #: A laptop of 1366x768 pixels at 200% zoom, and the width for which WCAG 1.4.10 requires reflow.
 ZOOMED, NARROW = {"width": 683, "height": 384}, {"width": 320, "height": 640}
-#: The spacing of WCAG 1.4.12. Terminals and code editors measure their own characters, so they keep theirs.
+#: The spacing of WCAG 1.4.12. It leaves out terminals and SVG pictures, whose text has fixed places.
 _SPACING = """() => { const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`:not(.xterm, .xterm *, svg *) { line-height: 1.5 !important; letter-spacing: .12em !important;
+  sheet.replaceSync(`:not(.xterm, .xterm *, svg, svg *) { line-height: 1.5 !important; letter-spacing: .12em !important;
     word-spacing: .16em !important } p { margin-bottom: 2em !important }
-    .xterm { letter-spacing: 0; word-spacing: 0; line-height: normal } svg { letter-spacing: 0 !important }`);
+    .xterm, svg { letter-spacing: 0; word-spacing: 0; line-height: normal }`);
   document.adoptedStyleSheets = [sheet]; }"""
 _TARGETS = """async root => (await axe.run(root, { runOnly: ["target-size"] })).violations
   .flatMap(each => each.nodes.map(node => node.html.slice(0, 110)))"""
