@@ -7,7 +7,7 @@ import sys
 
 from k8slab.base.lazy import lazy_exports
 from k8slab.course.checks import observe, replicas
-from k8slab.course.checks.check import Case, Check, Failed, Verdict, check
+from k8slab.course.checks.check import Case, Check, Failed, NotChecked, Verdict, check
 from k8slab.course.checks.shortcuts import replay_without_own_loads
 from k8slab.course.lessons.exercise import Exercise, Lesson
 from k8slab.course.lessons.path import path
@@ -17,6 +17,7 @@ from k8slab.course.lessons.stage import Stage
 # Most lessons need none of these.
 with lazy_exports(globals()):
     from k8slab.course.alerts.alert import Alert
+    from k8slab.course.alerts.rules import RuleFile
     from k8slab.course.download.page import ManifestDownload
     from k8slab.course.exams.exam import Exam
     from k8slab.course.incidents import Incident
@@ -27,9 +28,9 @@ with lazy_exports(globals()):
     from k8slab.course.review.session import Review
 
 __all__ = [
-    "Alert", "Case", "Check", "Exam", "Exercise", "Failed", "Incident", "Lesson", "ManifestDownload", "Placement",
-    "ProjectExercise", "Review", "Stage", "Verdict", "check", "incident_problems", "milestone_checks", "observe",
-    "path", "predict", "replay_without_own_loads", "replicas",
+    "Alert", "Case", "Check", "Exam", "Exercise", "Failed", "Incident", "Lesson", "ManifestDownload", "NotChecked",
+    "Placement", "ProjectExercise", "Review", "RuleFile", "Stage", "Verdict", "check", "incident_problems",
+    "milestone_checks", "observe", "path", "predict", "replay_without_own_loads", "replicas",
 ]  # fmt: skip
 
 # These functions have the names of moved modules. Importing such a module later would replace the function.

@@ -24,16 +24,25 @@ _TIMES = range(-WINDOW, LENGTH + 1, INTERVAL)
 
 @dataclass(frozen=True)
 class RuleFile:
-    """The text of a Prometheus rule file, which a cell of such YAML assigns to the variable ``alert``.
+    """A Prometheus rule file, which you can test against outages and harmless events.
 
-    The text may be invalid, so that a check can say why. The members that need its rules then raise RuleError.
+    A cell that starts with ``groups:`` assigns one to the variable ``alert``.
+
+    Args:
+        text: The YAML. It may be invalid, so that a check can say so. The members that need its rules then raise
+            ``CommandError``.
+
+    Examples:
+        >>> rule = "{alert: Down, expr: kube_deployment_status_replicas_unavailable > 0, for: 1m}"
+        >>> RuleFile(f"groups: [{{name: shop, rules: [{rule}]}}]").replay("zone").graph["zone"].fires_after
+        120
     """
 
     text: str
 
     @property
     def rules(self) -> list[Rule]:
-        """The alerting rules."""
+        """The rules, each with a ``name``, an ``expr``, ``labels``, ``annotations``, and ``for`` as ``seconds``."""
         rules = read_rules(self.text)
         for rule in rules:
             _require_recorded(rule)
@@ -49,21 +58,36 @@ class RuleFile:
         return True
 
     def replay(self, *events: str) -> Display:
-        """Show each rule in these events, or in all. The result's ``graph`` has the first rule's outcomes by event."""
+        """Show each rule's signal and state in the first three minutes of each event.
+
+        Args:
+            *events: The events, as for ``Alert.replay``. The default is all of them.
+
+        Returns:
+            The picture. Its ``graph`` has the outcomes of the first rule, as for ``Alert.replay``.
+        """
         displays = [_replay(rule, events or list(REPLAYS)) for rule in self.rules]
         text, html = "\n\n".join(one.text for one in displays), "".join(one.html for one in displays)
         return Display(text, html, displays[0].graph)
 
     def holds_like(self, expr: str) -> bool:
-        """Return whether the first rule's condition holds at the same times as another expression, in every event."""
+        """Return whether the first rule's condition holds at the same times as another expression, in every event.
+
+        Args:
+            expr: The other expression, in PromQL.
+        """
         own, other = self.rules[0].root, parse(expr)
         times = [(_evaluator(event), now) for event in REPLAYS for now in _TIMES if now >= 0]
         return all(bool(source.vector(own, now)) == bool(source.vector(other, now)) for source, now in times)
 
     def holds_for_traffic(self, rate: float, failed: float) -> bool:
-        """Return whether the first rule's condition holds for steady requests per second, of which a fraction fails.
+        """Return whether the first rule's condition holds for steady traffic.
 
         The recorded events have too few values near a threshold to tell it from a similar one.
+
+        Args:
+            rate: The requests per second.
+            failed: The fraction that fails, from 0 to 1.
         """
         rates = {FAILED: rate * failed, ANSWERED: rate * (1 - failed)}
         times = range(INTERVAL - STEP, 10 * WINDOW, INTERVAL)

@@ -55,7 +55,10 @@ class Failed(K8sLabError):
 
 
 class NotChecked(Failed):
-    """A check cannot tell whether an answer is right. A lesson then shows only the message, and no verdict."""
+    """A check cannot tell whether an answer is right.
+
+    A lesson then shows only the message, and no verdict. In an exercise, the check fails.
+    """
 
 
 class Verdict:

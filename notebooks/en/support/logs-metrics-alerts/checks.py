@@ -1,23 +1,21 @@
 """The challenge: one alert that catches every outage, and nothing else."""
 
-from k8slab.course import Alert, Failed, check
-from k8slab.course.alerts.rule_file import RuleError, UnsupportedRuleError
-from k8slab.course.alerts.rules import RuleFile
-from k8slab.course.checks.check import NotChecked
+from k8slab import K8sLabError
+from k8slab.course import Alert, Failed, NotChecked, RuleFile, check
 
 
 def outcomes_of(case):
     alert = case.answer("alert", (RuleFile, Alert))
+    is_file = isinstance(alert, RuleFile)
+    if is_file and not alert.is_simulated:
+        raise NotChecked("Not checked. The lab cannot evaluate this rule. The message above says what to change.")
     try:
-        if isinstance(alert, RuleFile) and len(alert.rules) > 1:
-            raise Failed("the file has several rules", hint="Keep only one rule in the file.")
-        return alert.replay().graph
-    except UnsupportedRuleError:
-        raise NotChecked(
-            "Not checked. The lab cannot evaluate this rule. The message above says what to change."
-        ) from None
-    except RuleError:
+        outcomes = alert.replay().graph
+    except K8sLabError:
         raise Failed("the rule file is invalid", hint="Fix the line that the error message names.") from None
+    if is_file and len(alert.rules) > 1:
+        raise Failed("the file has several rules", hint="Keep only one rule in the file.")
+    return outcomes
 
 
 @check(
