@@ -97,7 +97,7 @@ def _chip(canvas: Canvas, key: str, chip: Chip, box: Box) -> Box:
     x, y = box.x + _CHIP_PADDING, box.y + 3
     parts: tuple[tuple[str, str, str, dict[str, Any]], ...] = (
         ("label", chip.label and f"{chip.label}:", "ink" if chip.is_deciding else "muted", {}),
-        ("old", chip.old and f"{chip.old} →", "muted", {}),
+        ("old", chip.old and f"{chip.old} →", "ink" if chip.is_deciding else "muted", {}),
         ("value", chip.value, "ink" if is_plain else chip.tone.value, {"is_bold": chip.tone == Tone.ACTIVE}),
     )
     area, bottom = Box(x, y, box.width - 2 * _CHIP_PADDING, 0), y
