@@ -37,7 +37,6 @@ export class EditorPane extends Panel {
     page.addWidget(new Widget({ node: editor }));
     page.addWidget(new Widget({ node: element("div", { class: "k8slab-editor-buttons" }, run, note) }));
     page.addWidget(output);
-    output.node.setAttribute("aria-live", "polite");
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== "Enter" || !event.shiftKey) return;
       event.preventDefault();

@@ -5,6 +5,7 @@ import type { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { SimplifiedOutputArea } from "@jupyterlab/outputarea";
 import { Panel, Widget } from "@lumino/widgets";
+import { announce, displayedText, liveRegion } from "../../announce";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import { languageOf } from "../notebook/cell-language";
@@ -16,6 +17,8 @@ import { EditorPane } from "./editor-pane";
 const LOGIN = /\blearner="([^"\\\n]*)"/;
 /** The code that needs the editor pane: a function, a class, or any six lines. */
 const PROGRAM = /^(def|class) |(.*\n){5}./m;
+/** An output is rendered a moment after its cell has run. */
+const RENDER_MILLISECONDS = 300;
 
 export class TaskPane extends Panel {
   /** The editors of the answers that need more room than this pane has. */
@@ -24,6 +27,7 @@ export class TaskPane extends Panel {
   private readonly tabs = new Map<Cell, () => void>();
   /** The text with which each answer cell last ran without an error. */
   private readonly lastRun = new Map<Cell, string>();
+  private readonly outputs = new Map<Cell, Widget>();
   private readonly controls: HTMLButtonElement[] = [];
 
   /**
@@ -39,6 +43,7 @@ export class TaskPane extends Panel {
     private readonly goToEditor: () => void,
   ) {
     super();
+    liveRegion();
     this.addClass("k8slab-workbench-task");
     this.node.setAttribute("role", "region");
     this.node.setAttribute("aria-label", _("Task"));
@@ -87,7 +92,9 @@ export class TaskPane extends Panel {
   }
 
   private outputOf(cell: CodeCell): Widget {
-    return new SimplifiedOutputArea({ model: cell.model.outputs, rendermime: this.panel.content.rendermime });
+    const area = new SimplifiedOutputArea({ model: cell.model.outputs, rendermime: this.panel.content.rendermime });
+    this.outputs.set(cell, area);
+    return area;
   }
 
   private addOutput(cell: CodeCell): Widget {
@@ -166,7 +173,7 @@ export class TaskPane extends Panel {
     const changed = () => answers.filter((cell) => this.lastRun.get(cell) !== sourceOf(cell));
     const control = this.runButton(_("Check"), () => [...changed(), check], "is-primary");
     this.addNode(element("div", {}, control));
-    this.addOutput(check).node.setAttribute("aria-live", "polite");
+    this.addOutput(check);
   }
 
   /** Run cells one at a time, because a mistake in one answer must not cancel the check. */
@@ -178,7 +185,9 @@ export class TaskPane extends Panel {
     } finally {
       control.ariaBusy = null;
     }
-    control.parentElement?.nextElementSibling?.scrollIntoView({ block: "nearest" });
+    const result = this.outputs.get(cells[cells.length - 1])?.node;
+    result?.scrollIntoView({ block: "nearest" });
+    if (result) setTimeout(() => announce(displayedText(result)), RENDER_MILLISECONDS);
     this.afterRun();
   }
 }
