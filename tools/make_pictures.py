@@ -137,7 +137,7 @@ class Studio:
         notebook = Notebook(self.browser, self.server, path, is_new_user=True, viewport={"width": 1366, "height": 768})
         notebook.page.set_default_timeout(90_000)
         notebook.page.get_by_role("button", name="Apply", exact=True).click()
-        notebook.page.get_by_text("created").first.wait_for()
+        notebook.page.get_by_role("region", name="Editor").get_by_text("created").wait_for()
         _type_command(notebook.page.locator("body"))
         notebook.page.wait_for_timeout(4000)
         _save(notebook.page.screenshot(), "workbench")
