@@ -125,7 +125,7 @@ def hidden_focus(root: Any, most: int = 25) -> list[str]:
 
 
 def audit(root: Any, scrolls: str = "", look: Any = lambda _name: None) -> list[str]:
-    """List a screen's faults at 200% zoom and at a width of 320 pixels. What matches ``scrolls`` may scroll sideways."""
+    """List a screen's faults at 200% zoom and at 320 pixels. What matches ``scrolls`` may scroll sideways."""
     page, found = root.page, []
     for name, size in (("narrow", NARROW), ("zoomed", ZOOMED)):
         page.set_viewport_size(size)
