@@ -78,12 +78,14 @@ class TaskObjects:
         written = changed_by(action.entries) | set(map(_target, writes))
         if any(self._has(target, objects) for target in written):
             return True
-        # The answer's operation on another object is an attempt with a wrong name or namespace.
-        if self._operations & set(map(_operation, writes)):
+        command = command_of(action.text)
+        # The answer's operation on another object is an attempt with a wrong name or namespace. A chart has many
+        # operations, so they count only for Helm.
+        is_chart = any(one.startswith("helm ") for one in self._commands)
+        if self._operations & set(map(_operation, writes)) and (command.startswith("helm ") or not is_chart):
             return True
         if action.is_idle_shell:
             return False
-        command = command_of(action.text)
         if self._asks_for_look and self._is_asked_for(command):
             return True
         if only_reads(action.text):
