@@ -79,6 +79,9 @@ def shown_cells(name):
             # The learner edits the target of a challenge's fault, and may always leave out a wait.
             blanks = [re.sub(r'^(lab\.faults\.\w+)\(".*"\)$', r'\1("___")', line) for line in given if is_solution]
             own = [line for line in answer.splitlines() if not WAIT.match(line)]
+            if not is_solution and tasks[task_of(cell)].find:
+                # The answer is a word. The lab adds its diagnosis when the question is skipped.
+                own = [line for line in own if line != "lab.diagnose()"]
             if is_solution:
                 own = [line for line in own if not BUTTONS.match(line)]
             yield f"the answer to {cell['id']}", given + blanks, "\n".join(own)

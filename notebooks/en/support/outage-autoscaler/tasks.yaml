@@ -37,6 +37,7 @@ ceiling:
   hint: '`kubectl describe deployment shop` shows the request and the limit. A container cannot use more than its limit.'
   answer: |
     kubectl describe deployment shop | grep -A 3 Limits
+    lab.diagnose()
     # Answer: 100
   review:
     ask: What is the highest CPU usage that a Pod of `shop` can sustain, as a percentage of its request?

@@ -59,6 +59,7 @@ busy-pods:
   hint: Find the busy Pods in `kubectl get pods -o wide`, and compare their columns with those of the others.
   answer: |
     kubectl get pods -o wide
+    lab.diagnose()
     # Answer: age
 
 limit:

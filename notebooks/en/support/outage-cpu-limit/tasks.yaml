@@ -55,6 +55,7 @@ warnings:
   hint: '`kubectl get events` has a column `TYPE`.'
   answer: |
     kubectl get events --field-selector type=Warning
+    lab.diagnose()
     # Answer: 0
 
 limit:

@@ -86,6 +86,7 @@ new-priority:
   hint: '`kubectl describe pods -l app=shop` has a line `Priority` for each Pod.'
   answer: |
     kubectl get pods -l app=shop -o custom-columns=NAME:.metadata.name,PRIORITY:.spec.priority
+    lab.diagnose()
     # Answer: 100
 
 suspend:

@@ -72,6 +72,7 @@ why-down:
   hint: Read the events in its namespace, with `kubectl describe replicaset -n policy`.
   answer: |
     kubectl describe replicaset -n policy | tail -1
+    lab.diagnose()
     # Answer: webhook
   review:
     ask: 'Why does the Deployment in the namespace `policy` have no ready Pod: `cpu`, `image` or `webhook`?'
