@@ -171,6 +171,8 @@ export class StepThrough {
     if (JSON.stringify(walkthrough) === JSON.stringify(this.original)) return;
     this.original = walkthrough;
     this.isAnswered = false;
+    // Orca would speak old announcements again when the scene reappears.
+    this.announcements.replaceChildren();
     // Questions hide What if…?, which the lesson now tells the learner to use.
     if (walkthrough?.offer) this.asks.checked = false;
     this.histories.reset(walkthrough);

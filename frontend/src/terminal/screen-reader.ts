@@ -60,5 +60,7 @@ export class ScreenReaderSwitch {
     const detail = !this.isOn;
     withStorage((storage) => storage.setItem(KEY, String(detail)));
     window.dispatchEvent(new CustomEvent(CHANGED, { detail }));
+    // Orca does not speak the new state of a switch.
+    announce(detail ? _("The output will be read aloud.") : _("The output will not be read aloud."));
   }
 }

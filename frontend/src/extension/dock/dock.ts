@@ -7,6 +7,7 @@ import { Token } from "@lumino/coreutils";
 import { MessageLoop } from "@lumino/messaging";
 import { Signal } from "@lumino/signaling";
 import { StackedPanel } from "@lumino/widgets";
+import { announce } from "../../announce";
 import { _ } from "../../i18n";
 import { courseMetadata, forEachNotebook } from "../notebook/notebooks";
 import { areaOf, GO_TO } from "../notebook/shortcuts";
@@ -140,6 +141,8 @@ export class Dock extends StackedPanel {
     if (!dock.enabled && !dock.isLent) return;
     event.preventDefault();
     event.stopPropagation();
+    // In its browse mode, Orca takes these keys for its own, and does not speak the new focus.
+    if (area !== "terminal") announce(area === "task" ? _("Task") : _("Board"));
     if (!notebook.node.dispatchEvent(new CustomEvent(GO_TO, { detail: area, cancelable: true }))) return;
     if (area === "task") notebook.content.activeCell?.node.focus();
     else if (this.offered) {

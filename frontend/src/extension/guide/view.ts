@@ -183,8 +183,10 @@ export class GuidedView {
 
   private describeStep(): void {
     const { step } = this.guide;
-    const asks = step.stop && kindOf(step.stop).role === "question";
-    this.description.update(step, asks ? _("Shift+Enter: go to the question") : (this.key.textContent ?? ""));
+    // The label beside the buttons changes as the page scrolls, and a screen reader would repeat the description.
+    const role = step.stop && kindOf(step.stop).role;
+    const run = _("Shift+Enter: {action}", { action: _(role === "setup" ? LABELS.start : LABELS.run) });
+    this.description.update(step, role === "question" ? _("Shift+Enter: go to the question") : role ? run : "");
   }
 
   /** Scroll to a question's answer when it appears, because the learner may have acted in the dock's scene. */
