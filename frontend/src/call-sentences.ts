@@ -41,10 +41,8 @@ const CALLS: Sentences = [
 
 /** The methods of a Raft model (`lab.etcd.ring`), which a lesson calls in chains. */
 const RING_CALLS: Sentences = [
-  [/^time_out\("(?<name>\w+)"\)$/, N_("Let member {name} start an election")],
   [/^settle\(\)$/, N_("Deliver all messages")],
   [/^write\("(?<value>[^"]+)"\)$/, N_("Write {value}")],
-  [/^cut\("(?<one>\w+)", "(?<other>\w+)"\)$/, N_("Cut the link {one}–{other}")],
   [/^heal\(\)$/, N_("Restore all links")],
   [/^run\((?<count>\d+)\)$/, N_("Run for {count} ticks")],
 ];
@@ -130,8 +128,15 @@ export function callSentence(call: string): string | undefined {
   return faultSentence(call) ?? trafficSentence(call) ?? sentence(CALLS, call);
 }
 
+function ringStep(call: string): string | undefined {
+  const member = /^time_out\("(\w+)"\)$/.exec(call)?.[1];
+  if (member) return faultTitle("time_out", member);
+  const link = /^cut\("(\w+)", "(\w+)"\)$/.exec(call);
+  return link ? faultTitle("cut_link", link[1], link[2]) : sentence(RING_CALLS, call);
+}
+
 /** Return the sentences of a chain of calls on a Raft model, such as `write("x").settle()`, if each has one. */
 export function ringSentence(chain: string): string | undefined {
-  const steps = chain.split(/(?<=\))\./).map((call) => sentence(RING_CALLS, call));
+  const steps = chain.split(/(?<=\))\./).map(ringStep);
   return steps.every(Boolean) ? steps.join(" → ") : undefined;
 }
