@@ -42,7 +42,7 @@ class CauseVerdict(NamedTuple):
 
     def _repr_html_(self) -> str:
         headline, *chosen, cause, explanation = map(marked, self._lines())
-        rows = [*(block("row", one) for one in chosen), block("row strong", cause), block("row", explanation)]
+        rows = [block("row", one) for one in (*chosen, block("strong", cause), explanation)]
         return result_box("cause", self.correct, block("title", headline), *rows)
 
 

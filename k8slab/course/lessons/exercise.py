@@ -64,7 +64,7 @@ UNSAVED = N_(
 )
 IN_BROWSER = N_(
     "These checks used your current session. To make sure that the notebook also works from the top, as it must for "
-    "grading, choose Kernel > Restart Kernel and Run All Cells."
+    "grading, show Jupyter's menus and choose Kernel > Restart Kernel and Run All Cells."
 )
 CHANGED = N_("The notebook changed while it was being checked. Run this cell again before you submit.")
 _UNDO = N_("To undo your changes, click Reset the cluster, or run `lesson.reset()`.")
@@ -247,7 +247,7 @@ class Exercise(Answerable):
         removed = self._history.removed(with_yaml) if self._history else []
         text = _(
             "You edited or deleted a cell after it changed the lab, and `{line}` is gone. Grading runs only what the "
-            "notebook has now, so choose Kernel > Restart Kernel and Run All Cells, and check again."
+            "notebook has now. Show Jupyter's menus, choose Kernel > Restart Kernel and Run All Cells, and check again."
         )
         return text.format(line=textwrap.shorten(removed[0], 80, placeholder=" …")) if removed else ""
 

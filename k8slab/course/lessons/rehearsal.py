@@ -30,7 +30,7 @@ from k8slab.errors import K8sLabError
 LIMIT = 60
 #: The seconds to wait for JupyterLab, which saves a course notebook soon after each change.
 SAVING = 5
-RESTART = "Choose Kernel > Restart Kernel and Run All Cells, then look at the results of the checks again."
+RESTART = "Show Jupyter's menus, choose Kernel > Restart Kernel and Run All Cells, and look at the checks again."
 
 
 class CannotRehearse(K8sLabError):
