@@ -5,7 +5,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from k8slab.explain.views.alerts import FIRING, INACTIVE, PENDING, Evaluation, Outcome, alerts_html, alerts_text
+from k8slab.explain.views.alerts import FIRING, INACTIVE, PENDING, Axis, Evaluation, Outcome, alerts_html, alerts_text
 
 STATES = {".": (1, INACTIVE), "p": (9, PENDING), "F": (9, FIRING), "?": (None, INACTIVE)}
 
@@ -28,14 +28,14 @@ def outcome(states, is_outage=True, name="event"):
 )
 def test_both_versions_state_the_result(states, is_outage, result, summary, mark):
     outcomes = [outcome(states, is_outage)]
-    text = " ".join(alerts_text("title", outcomes, "%").split())
+    text = " ".join(alerts_text("title", outcomes, Axis("%", 5)).split())
     assert f"event 25% 9% {states} {result}" in text
     assert summary in text
-    above_charts, _, rest = alerts_html("title", outcomes, "%", 5).partition("<svg")
+    above_charts, _, rest = alerts_html("title", outcomes, Axis("%", 5)).partition("<svg")
     assert f"{mark} event" in above_charts and f"{mark} {result}" in rest
 
 
 def test_the_chart_is_escaped_and_labels_missing_data():
-    html = alerts_html("<i>", [outcome(".p??", name='"<i>')], "", 5)
+    html = alerts_html("<i>", [outcome(".p??", name='"<i>')], Axis("", 5))
     assert "<i>" not in html
     assert "no data" in ElementTree.fromstring(re.search("<svg.*</svg>", html)[0]).itertext()

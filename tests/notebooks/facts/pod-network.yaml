@@ -25,7 +25,7 @@ task-trace-broken:
 - says: test each Pod directly
   output: '(?m)^ 1 .*10\.244\.1\.1.*\n 2 +\* +\* +\*'
 task-restore:
-- says: all requests succeed again
+- says: Fill in the node that lacks the route
   output: none lost
 overlay:
 - says: UDP port 8472
