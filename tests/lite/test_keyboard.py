@@ -29,7 +29,11 @@ def test_the_first_lesson_with_keys_alone(visitor):
     visitor.open(COURSE.entry(FIRST).place)
     learner = LessonLearner(visitor.page)
     journeys.do_first_lesson(learner)
+    # A reload ends the site's kernel, so the board and the terminal return only with the learner's place.
     visitor.page.reload()
+    visitor.wait_for_kernel()
+    visitor.page.get_by_role("button", name="Restore my place").press("Enter")
+    visitor.page.locator(".k8slab-restore").wait_for(state="hidden")
     journeys.find_screen_reader_switch_on(learner)
 
 
