@@ -13,7 +13,9 @@ export function press(view, event) {
     view.escape();
     return;
   }
-  if (event.target.matches("select, input, button, summary")) return;
+  // A workload's button is a part of the picture, so it keeps only the keys that press it.
+  const passes = event.target.matches("[data-key] > button") && event.key !== "Enter" && event.key !== " ";
+  if (!passes && event.target.matches("select, input, button, summary")) return;
   const inside = [view.board.mirror, view.stage, view.interactive].some((part) => part.element.contains(event.target) && part.key(event.key));
   const run = inside ? () => {} : keysOf(view)[event.key];
   if (!run) return;
