@@ -59,7 +59,7 @@ def outcome_of(
         found = [*end.bad_ends(), *later]
         outcome = Outcome("finished", _("Finished for now.") if later else _("Finished: no known work is left."))
     elif found[0].is_stuck and (healed := end.healed(found)):
-        text = _("All desired replicas of {objects} are ready, but a deletion is stuck.")
+        text = _("Stuck only on a deletion: all desired replicas of {objects} are ready.")
         outcome = StuckDeletion("stuck", text.format(objects=objects_name(healed)))
     elif found[0].is_stuck:
         outcome = Outcome("stuck", _("Refused.") if found[0].is_own else _("Stuck."))

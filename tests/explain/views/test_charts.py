@@ -104,7 +104,7 @@ def test_a_notebook_keeps_little_and_needs_nothing_from_elsewhere(lab):
 def test_plugins_have_the_colours_that_they_have_in_explain(lab):
     scores = lab.charts("scores")
     decision = lab.explain(scores.graph[0].title.split()[-1])
-    key = r'background:var\(--k8s-(\w+)\)"></span>(\w+)'
+    key = r'background:var\(--k8s-(\w+)\);[^"]*"></span>(\w+)'
     assert re.findall(key, scores.html) == re.findall(key, decision.html)
     assert len({colour for colour, _ in re.findall(key, scores.html)}) >= 3
 

@@ -24,7 +24,7 @@ OUTCOMES = {
     "failed job": ([job(["false"], backoffLimit=0), "20s"], "finished", "Job task is Failed"),
     "unnoticed fault": ([pod(nodeName="worker-1"), "20s", fail("worker-1"), "1s"], "waiting", ""),
     "toleration": ([WEB, "20s", fail("worker-1"), "2m"], "waiting", "waits 5m"),
-    "replaced": ([WEB, "20s", fail("worker-1"), "8m"], "stuck", "replicas of Deployment web are ready, but a deletion"),
+    "replaced": ([WEB, "20s", fail("worker-1"), "8m"], "stuck", "all desired replicas of Deployment web are ready"),
     "not replaced": ([WEB, "20s", "cordon worker-2", fail("worker-1"), "8m"], "stuck", "Stuck. "),
     "no workload": ([pod(nodeName="worker-1"), "20s", fail("worker-1"), "8m"], "stuck", "Stuck. "),
     "earlier timer": ([fail("worker-1"), "5s", "create configmap a", "5s"], "finished", "running for Node worker-1"),

@@ -35,8 +35,9 @@ CSS = f"""
 .k8s-state.k8s-mirrored{{--slant:45deg}}
 .k8s-state.k8s-framed{{box-shadow:inset 0 0 0 2px var(--tone)}}
 .k8s-state.k8s-ruled{{box-shadow:inset 0 -3px var(--k8s-muted)}}
-.k8s-state.k8s-dotted{{background-image:radial-gradient(var(--k8s-card) 1.3px,#0000 1.6px);background-size:5px 5px}}
-.k8s-state.k8s-barred{{background-image:repeating-linear-gradient(90deg,#0000 0 3px,var(--k8s-card) 3px 5px)}}
+.k8s-state.k8s-dotted{{background-image:radial-gradient(var(--k8s-card) 1.3px,transparent 1.6px);
+ background-size:5px 5px}}
+.k8s-state.k8s-barred{{background-image:repeating-linear-gradient(90deg,transparent 0 3px,var(--k8s-card) 3px 5px)}}
 .k8s-state.k8s-solid{{background:var(--k8s-vermillion-line);color:var(--k8s-card)}}
 .k8s-exit{{top:0;width:3px;height:26px;margin-left:-1px;border-radius:2px;background:var(--tone)}}
 .k8s-failure{{top:25px;width:8px;height:7px;margin-left:-4px;background:var(--k8s-vermillion-line);
