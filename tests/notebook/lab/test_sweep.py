@@ -46,7 +46,7 @@ def test_a_script_runs_on_forks_and_a_run_can_be_replayed(lab, capsys):
     assert lab.cluster.dump_journal() == journal
     assert capsys.readouterr().out == "" and "image updated" in result.outputs[0]
     assert result.text.split("\n")[0].split() == ["unavailable", "lost", "min_ready", "ready"]
-    assert result.html.count("<svg") == 3 and "Requests per second, 0 to 10" in result.html
+    assert result.html.count('<svg style="width:') == 3 and "Requests per second, 0 to 10" in result.html
 
 
 def test_losses_before_the_sweep_and_other_workloads_do_not_count(lab):
