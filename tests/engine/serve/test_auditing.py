@@ -53,13 +53,18 @@ def server(log: Path) -> Iterator[Server]:
     assert cluster.server.auditor is None
 
 
+def whole_lines(log: Path) -> list[bytes]:
+    """Return the log's finished lines. A reader can see a part of the line that the server is appending."""
+    return log.read_bytes().split(b"\n")[:-1]
+
+
 @pytest.fixture
 def events(log: Path) -> Iterator[Any]:
-    begin = len(log.read_text())
+    begin = len(whole_lines(log))
 
     def read(count: int) -> list[dict[str, Any]]:
         while True:
-            found = [json.loads(line) for line in log.read_text()[begin:].splitlines()]
+            found = [json.loads(line) for line in whole_lines(log)[begin:]]
             found = [event for event in found if event.get("userAgent", "tester/1") == "tester/1"]
             if len(found) >= count:
                 assert len(found) == count, found
