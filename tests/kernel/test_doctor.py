@@ -6,7 +6,6 @@ import os
 import signal
 import subprocess
 import sys
-import time
 from importlib import metadata
 
 import pytest
@@ -91,14 +90,18 @@ def test_the_kernel_is_installed_for_the_user_where_python_is_everybodys(monkeyp
 def test_what_was_started_ends_with_the_one_who_started_it(tmp_path):
     mark = tmp_path / "ended"
     child = (
-        "import signal, sys, time\n"
+        "import os, signal, sys, time\n"
         f"signal.signal(signal.SIGTERM, lambda *_: (open({str(mark)!r}, 'w').close(), sys.exit(0)))\n"
-        "print('begun', flush=True)\ntime.sleep(60)"
+        "os.write(1, b'begun\\n')\ntime.sleep(60)"
     )
-    command = [sys.executable, "-c", RUN, sys.executable, "-c", child]
+    # Each process prints a line when it has installed its signal handlers.
+    tell = (
+        "import os; from k8slab.kernel import launch; wait = launch._wait\n"
+        "launch._wait = lambda process: os.write(1, b'begun\\n') and wait(process)\n"
+    )
+    command = [sys.executable, "-c", tell + RUN, sys.executable, "-c", child]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
-        assert process.stdout.readline() == "begun\n"
-        time.sleep(0.1)
+        assert [process.stdout.readline(), process.stdout.readline()] == ["begun\n", "begun\n"]
         process.send_signal(signal.SIGTERM)
         assert process.wait(30) == 0
     assert mark.exists()

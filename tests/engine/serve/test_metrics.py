@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import threading
 import time
 from collections.abc import Iterator
 from typing import Any
@@ -14,7 +13,7 @@ from k8slab.engine.cluster.cluster import Cluster
 from k8slab.engine.serve import watching
 from k8slab.engine.serve.limits import Limits
 from k8slab.engine.serve.server import Server
-from tests.engine.serve.conftest import ALICE, Caller
+from tests.engine.serve.conftest import ALICE, Caller, until
 
 parser = pytest.importorskip("prometheus_client.parser", reason="prometheus_client is not installed")
 CONFIGMAPS = "/api/v1/namespaces/default/configmaps"
@@ -193,7 +192,7 @@ def test_watches_are_bounded(server: Server) -> None:
         connection.close()
     while call("GET", f"{CONFIGMAPS}?watch=true&timeoutSeconds=1").code == 429:
         time.sleep(0.05)
-    assert set(server.app.gatekeeper.under_way.values()) == {0}
+    until(lambda: set(server.app.gatekeeper.under_way.values()) == {0})
 
 
 def test_a_watcher_that_does_not_read_is_cut_off(server: Server, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -220,12 +219,9 @@ def test_a_stop_ends_watches_properly_and_answers_what_is_under_way() -> None:
     connection = call.connect()
     connection.request("GET", f"{CONFIGMAPS}?watch=true", headers=call.headers)
     response = connection.getresponse()
-    lines: list[bytes] = []
-    reader = threading.Thread(target=lambda: lines.extend(response.readlines()), daemon=True)
-    reader.start()
-    time.sleep(0.2)
+    assert json.loads(response.readline())["type"] == "ADDED"
     server.stop()
-    reader.join()
-    assert lines, "the events came, and the answer was complete"
+    # read() raises IncompleteRead if the response lacks its last chunk.
+    response.read()
     assert server.app.health.answer("/readyz", b"").code == 500
     assert server.app.health.answer("/livez", b"").code == 200

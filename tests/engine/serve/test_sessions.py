@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import subprocess
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
@@ -118,10 +117,10 @@ def test_port_forward_is_refused(kubectl: Kubectl, pod: str) -> None:
         port = int(forwarding.stdout.readline().split(" -> ")[0].rsplit(":", 1)[1])
         with pytest.raises(OSError):
             urllib.request.urlopen(f"http://127.0.0.1:{port}/")
-        time.sleep(0.2)
+        assert any("dial tcp4 127.0.0.1:81: connect: connection refused" in line for line in forwarding.stderr)
     finally:
         forwarding.terminate()
-    assert "dial tcp4 127.0.0.1:81: connect: connection refused" in forwarding.communicate()[1]
+        forwarding.communicate()
 
 
 def test_a_terminal(kubectl: Kubectl, pod: str) -> None:
@@ -134,7 +133,7 @@ def test_a_terminal(kubectl: Kubectl, pod: str) -> None:
     shell.send("cd /etc; stty size\r")
     shell.expect_exact("30 90\r\n# ")
     shell.send("sleep 100000\r")
-    time.sleep(0.2)
+    shell.expect_exact("sleep 100000\r\n")
     shell.send("\x03")
     shell.expect_exact("^C\r\n# ")
     shell.send("exit 9\r")
