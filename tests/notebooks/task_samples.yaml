@@ -276,10 +276,13 @@ services:
   still-works:
     right:
     - kubectl exec client -- wget -q --spider web.default
+    - kubectl debug -i client --image=busybox:1.37 -- wget -qO- web
     - kubectl exec client -- wget -qO- $(kubectl get svc web -o jsonpath={.spec.clusterIP})
     wrong:
     - [kubectl exec deploy/web -- curl -s web, kubectl exec client]
     - [kubectl logs client, No request]
+    # The client's own loop requests `web` while the debug container runs.
+    - [kubectl debug -i client --image=busybox:1.37 -- sleep 10, No request]
     - [kubectl exec client -- sleep 5, No request]
     - ["kubectl exec client -- wget -qO- $(kubectl get pods -l app=web -o jsonpath='{.items[0].status.podIP}')", Request `http]
   trace:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.interfaces import Host, Worker
-from k8slab.engine.kubelet.pod.container import Container
+from k8slab.engine.kubelet.pod.container import EPHEMERAL, Container
 from k8slab.engine.kubelet.pod.environment import Lookup, environment, from_manifest
 from k8slab.engine.kubelet.pod.service_variables import from_services
 from k8slab.engine.kubelet.processes.cri import command_line, likely_start, make_process
@@ -39,6 +40,7 @@ with lazy_imports(globals()):
     from k8slab.engine.kubelet.processes.api_clients import worked
     from k8slab.engine.kubelet.processes.known_failures import acquire_lock, apply_facts, release_lock
     from k8slab.engine.kubelet.processes.placeholder_configuration import configuration
+    from k8slab.engine.kubelet.processes.pod_queries import ask_for_user
     from k8slab.engine.kubelet.processes.sampling import Sampler
     from k8slab.engine.kubelet.volumes.subpaths import without_links
     from k8slab.programs.containers.placeholder_page import PlaceholderPage
@@ -221,7 +223,7 @@ class Launcher:
             env,
             worker.sandbox.volumes,
             kubelet.clock,
-            worker.ask,
+            partial(ask_for_user, worker) if spec.stdin or container.kind == EPHEMERAL else worker.ask,
             worker.etc,
             container.identity,
             worker.sharing,

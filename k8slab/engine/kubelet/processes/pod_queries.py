@@ -9,6 +9,7 @@ from msgspec.structs import astuple
 from msgspec.structs import replace as replaced
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.base.sim import request_log
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.engine.kubelet.processes.listeners import of_pod
 from k8slab.kube.api import core_v1 as core
@@ -60,6 +61,14 @@ def ask(worker: Any, query: Query[Any]) -> Any:
     if type(query) in _OF_POD:
         return _OF_POD[type(query)](worker, *astuple(query))
     return worker.kubelet.world.ask(sender, query)
+
+
+def ask_for_user(worker: Any, query: Query[Any]) -> Any:
+    """Answer a query of the user's own command (`kubectl exec`, `debug` or `run -i`), and log it for tasks' checks."""
+    answer = worker.ask(query)
+    metadata = worker.pod.metadata
+    request_log.note("http", f"pod/{metadata.namespace}/{metadata.name}", query, answer)
+    return answer
 
 
 def _connect(worker: Any, sender: Any, query: queries.PortQuery[Any]) -> Any:

@@ -10,12 +10,12 @@ from collections.abc import Sequence
 from itertools import count
 from typing import Any
 
-from k8slab.base.sim import request_log
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.not_simulated import collecting, not_simulated
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.processes.cri import not_found
+from k8slab.engine.kubelet.processes.pod_queries import ask_for_user
 from k8slab.engine.kubelet.processes.process_list import seen, tasks
 from k8slab.engine.kubelet.processes.signals import send
 from k8slab.engine.kubelet.server.sessions import LEAST_WAIT, LOOK_AHEAD, Session, exited, internal_error
@@ -194,11 +194,8 @@ class Exec(Session):
             for path, text in written[self.told :]:
                 main.touch(path, text, self.clock.now)
             self.told = len(written)
-            answer = self.worker.ask(
-                queries.FromProcess(main, query) if isinstance(query, queries.ProcessQuery) else query
-            )
-            metadata = self.worker.pod.metadata
-            request_log.note("http", f"pod/{metadata.namespace}/{metadata.name}", query, answer)
+            sent = queries.FromProcess(main, query) if isinstance(query, queries.ProcessQuery) else query
+            answer = ask_for_user(self.worker, sent)
             if self.is_from_user:
                 self.kubelet.cni.note_request(self.worker.pod, query, answer)
             return answer
