@@ -141,10 +141,10 @@ def test_two_assignments_with_moodles_downloads(chromium, tmp_path):
 
         you.assign("Week 2", SECOND, due + timedelta(days=7), "hard deadline")
         files = moodle_download(work_for(SECOND)[1:2], [due], 5)
-        with page.expect_navigation():
-            page.locator("[type=file]").set_input_files(
-                [{"name": name, "mimeType": "text/plain", "buffer": data} for name, data in files.items()]
-            )
+        page.locator("[type=file]").set_input_files(
+            [{"name": name, "mimeType": "text/plain", "buffer": data} for name, data in files.items()]
+        )
+        you.press("Upload")
         you.grade()
         for points, grade in (("2", "50"), ("0", "33.33")):
             you.go("Mark by learner")
@@ -157,6 +157,24 @@ def test_two_assignments_with_moodles_downloads(chromium, tmp_path):
             you.audit()
         assert you.column("Export CSV", "total") == ["9", "3", "3", "5", "2"]
         assert you.errors == []
+
+
+def test_a_chosen_file_is_sent_only_by_the_button(chromium, tmp_path, shot):
+    with served(tmp_path / "grades") as url, chromium.new_context() as context:
+        context.set_default_timeout(PATIENCE)
+        you, sent = Instructor(page := context.new_page()), []
+        page.on("request", lambda request: request.method == "POST" and sent.append(request.url))
+        page.goto(url)
+        page.get_by_role("button", name="Upload").click()
+        expect(page.locator(".drop output")).to_have_text("Choose a file first.")
+        listed = {"name": "class.csv", "mimeType": "text/csv", "buffer": b"name,email\nLearner A,a@example.edu\n"}
+        page.locator("[type=file]").set_input_files(listed)
+        expect(page.locator(".drop output")).to_have_text("Not sent yet: press Upload.")
+        shot(page, "gradebook-chosen-file")
+        assert sent == []
+        you.keys("Enter")
+        expect(page.locator("#term")).to_contain_text("Learner A")
+        assert len(sent) == 1 and you.errors == []
 
 
 def test_a_new_class_list_is_previewed(chromium, tmp_path):

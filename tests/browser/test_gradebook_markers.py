@@ -77,12 +77,14 @@ def test_firefox_sends_the_name_a_form_and_an_upload(folder, tmp_path):
           input.dispatchEvent(new Event("change"));
         }"""
         firefox.evaluate(add % ("kind: Pod", "a.yaml"))
+        firefox.click(".drop button")
         firefox.wait_for_text("[role=status]", "Added the file a.yaml")
         firefox.open(url + "history")
         assert firefox.evaluate("document.querySelector('table').innerText").count("Marker 2") == 2
         firefox.open(url)
         firefox.wait_for("document.readyState == 'complete'")
         firefox.evaluate(add % ("name,email\\nLearner Z,z@example.edu", "class.csv"))
+        firefox.click(".drop button")
         firefox.wait_for_text("main", "Nothing has changed yet")
         firefox.click("main .primary")
         firefox.wait_for_text("[role=status]", "Joined: 1")

@@ -1,4 +1,4 @@
-// Files that are chosen, or dropped anywhere on a page that takes them.
+// Files that are chosen and sent with a button, or dropped anywhere on a page that takes them.
 
 /** The server's limit, `MAX_UPLOAD_BYTES`. It closes the connection of a larger upload without a message. */
 const MAX_BYTES = 2 ** 30;
@@ -8,7 +8,8 @@ const REFUSALS = "k8slab-refused-files";
 export function acceptFiles(): void {
   const zone = document.querySelector<HTMLElement>("[data-upload]");
   const [input, status] = [zone?.querySelector("input"), zone?.querySelector("output")];
-  if (!(zone && input && status)) return;
+  const button = zone?.querySelector("button");
+  if (!(zone && input && status && button)) return;
   const say = (text: string) => {
     status.textContent = text;
     if (text) zone.closest("details")?.setAttribute("open", "");
@@ -16,9 +17,13 @@ export function acceptFiles(): void {
   say(sessionStorage.getItem(REFUSALS) ?? "");
   sessionStorage.removeItem(REFUSALS);
 
+  let isSending = false;
   const sendAll = async (files: File[]) => {
+    isSending = true;
     const refusals: string[] = [];
     let next = "";
+    // A second press of the button must not send the same files again.
+    input.value = "";
     for (const file of files) {
       say(`Sending ${file.name}…`);
       try {
@@ -27,12 +32,17 @@ export function acceptFiles(): void {
         refusals.push((error as Error).message);
       }
     }
-    input.value = "";
+    isSending = Boolean(next);
     if (!next) return say(refusals.join(" "));
     sessionStorage.setItem(REFUSALS, refusals.join(" "));
     location.assign(next);
   };
-  input.addEventListener("change", () => sendAll([...(input.files ?? [])]));
+  // Choosing a file must not load another page by itself (WCAG 3.2.2).
+  input.addEventListener("change", () => say(input.files?.length ? "Not sent yet: press Upload." : ""));
+  button.addEventListener("click", () => {
+    if (input.files?.length) void sendAll([...input.files]);
+    else if (!isSending) say("Choose a file first.");
+  });
   for (const type of ["dragover", "dragleave", "drop"] as const) {
     document.addEventListener(type, (event) => {
       const isOtherInput = event.target !== input && (event.target as Element).matches?.("[type=file]");
