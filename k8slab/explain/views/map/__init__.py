@@ -44,7 +44,8 @@ div+.k8s-notes{{margin:8px 0 0}}
 .k8s-note{{display:flex;gap:8px;align-items:start}}
 .k8s-note>div{{flex:1;min-width:0}}
 .k8s-note>button,.k8s-note>.k8s-number{{flex:none}}
-.k8s-border{{flex:none;width:18px;height:12px;margin-top:2px;border:1px solid var(--k8s-orange-line);border-radius:4px}}
+.k8s-border{{flex:none;width:18px;height:12px;margin-top:2px;border:1px solid var(--k8s-orange-line);border-radius:4px;
+ border-left-width:5px}}
 .k8s-notes.k8s-notes code{{font-size:11.5px}}
 """
 
@@ -148,7 +149,8 @@ def _notes(view: ViewInput, content: Map, lit: Highlight, geometry: Geometry) ->
     if more := len(numbered[_MAX_PROBLEMS:]):
         rest.append(line("muted", _("Further problems: {count}. The text version has all.").format(count=more)))
     if any(card.is_affected and not card.problems for card in content.cards.values()):
-        parts.append(div("note", span("border", ""), line("muted", _("Amber border: affected by a problem above."))))
+        meaning = _("Amber border with one thick edge: affected by a problem above.")
+        parts.append(div("note", span("border", ""), line("muted", meaning)))
     parts += [line("muted", text) for text in picture.omissions(content, geometry)]
     if not content.is_empty and view.is_live and view.policy.counts and not content.shows_problems:
         ask = button(_("Show problems"), detail=view.memory[_ASK])

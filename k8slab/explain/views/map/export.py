@@ -63,6 +63,8 @@ def _draw_card(svg: Svg, card: Card, box: Rect, names: list[frozenset[str]]) -> 
     border = _RED if card.problems or card.is_missing else "orange-line" if card.is_affected else "line"
     svg.open(str(key))
     svg.rect(*box, "card", border, 7, "4 3" if card.obj is None and not card.pods else "", line=1 + bool(card.problems))
+    if border == "orange-line":
+        svg.path(f"M{box.x + 2:.0f} {box.y + 5:.0f}v{box.height - 10:.0f}", stroke=border, width=4)
     svg.add(f'<g transform="translate({box.x + 8:.0f} {box.y + 6:.0f}) scale(.8)">')
     svg.path(ICONS[card.look.icon], stroke=TINTS.get(card.look.layer, "muted"), width=1.5)
     svg.close()

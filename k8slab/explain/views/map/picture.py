@@ -54,7 +54,7 @@ CSS = f"""
 {_TINTS}
 .k8s-main>.k8s-face{{border-color:var(--k8s-faint)}}
 .k8s-unscoped>.k8s-face{{border-style:double;border-width:3px;padding:0 5px}}
-.k8s-affected>.k8s-face{{border-color:var(--k8s-orange-line)}}
+.k8s-affected>.k8s-face{{border-color:var(--k8s-orange-line);border-left-width:5px;padding-left:3px}}
 .k8s-faulty>.k8s-face{{border:2px solid var(--k8s-vermillion-line);padding:0 6px}}
 .k8s-absent>.k8s-face{{border-style:dashed;background:var(--k8s-panel);box-shadow:none}}
 .k8s-missing>.k8s-face{{border:1.5px dashed;color:var(--k8s-vermillion-line)}}
