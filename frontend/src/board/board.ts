@@ -1,7 +1,7 @@
 // The board: the workloads above a canvas of nodes and Pods, with the pointer's actions and the hidden grid for keyboards.
 
 import { el } from "../../../k8slab/widgets/static/elements.js";
-import { blocks, CHIPS, DENSITY, detail, hit, TILES } from "../../../k8slab/widgets/static/layout.js";
+import { blocks, CHIPS, DENSITY, detail, hit, SQUARES, TILES } from "../../../k8slab/widgets/static/layout.js";
 import { Mirror, nodeText, podText } from "../../../k8slab/widgets/static/mirror.js";
 import { Painter } from "../../../k8slab/widgets/static/paint.js";
 import type { Session } from "../../../k8slab/widgets/static/session.js";
@@ -10,6 +10,7 @@ import type { Control } from "./card-header";
 import { type CardPlan, layoutCards } from "./card-layout";
 import { Cards } from "./cards";
 import { ControlPlane } from "./control-plane";
+import { FlashLimit } from "./flash-limit";
 import type { Overview } from "./overview";
 import css from "./overview.css";
 import type { Changes, Cluster, ClusterNode, Rect, Thing } from "./types";
@@ -71,6 +72,7 @@ export class Board {
   private readonly replica: Cluster;
   private readonly cards: Cards;
   private readonly controlPlane = new ControlPlane();
+  private readonly flashLimit = new FlashLimit();
   private readonly workloads: WorkloadStrip;
   private readonly spoken: HTMLElement = el("p", { class: "k8slab-hidden" });
   /** The nodes whose system Pods the user has unfolded, or folded if the view unfolds all, by name. */
@@ -105,7 +107,7 @@ export class Board {
     this.element.addEventListener("scroll", () => actions.refresh());
     for (const near of ["pointerenter", "focusin"]) this.element.addEventListener(near, () => session.named());
     this.canvas.addEventListener("pointermove", (event) => this.point(event));
-    this.canvas.addEventListener("pointerleave", () => this.point(null));
+    this.canvas.addEventListener("pointerleave", (event) => this.point(event));
     this.canvas.addEventListener("click", (event) => this.click(event));
   }
 
@@ -116,6 +118,7 @@ export class Board {
   /** Paint what is in sight, and return whether something still moves. */
   paint(now: number, whole: Space, { still, found, changes }: BoardScene): boolean {
     const { painter, replica } = this;
+    if (!this.flashLimit.allows(replica, now)) return true;
     // The legend was updated before this frame, so it needs another one.
     if (this.session.showUsage()) this.actions.refresh();
     const waiting = replica.waiting.used > 0;
@@ -147,6 +150,11 @@ export class Board {
     const { loads } = this.session.overview.at(this.session.timeline.time);
     const { namespace } = this.replica;
     return Boolean(this.cardPlan) && [...loads].some((name) => !namespace || name.startsWith(`${namespace}/`));
+  }
+
+  /** Whether the Pods are small squares, whose shapes the legend then shows. */
+  get hasSquares(): boolean {
+    return this.plan?.lod === SQUARES;
   }
 
   /** Whether any card has a meter, which the legend then explains. */
@@ -298,18 +306,18 @@ export class Board {
     return card.header.controls.find(({ x, y, w, h }) => isWithin(left, card.x + x, w) && isWithin(top, card.y + y, h));
   }
 
-  private point(event: PointerEvent | null): void {
+  private point(event: PointerEvent): void {
     const { replica } = this;
-    const thing = event && this.thingAt(event);
+    const thing = event.type === "pointerleave" ? null : this.thingAt(event);
     const same = thing && thing.kind === this.hover?.kind && thing.slot === this.hover.slot;
     this.hover = thing;
     this.canvas.style.cursor = thing ? "pointer" : "default";
-    const control = event && this.controlAt(event, thing);
+    const control = this.controlAt(event, thing);
     if (control) this.actions.tip(control.tip, event);
     else if (thing) {
       const text = thing.kind === "node" ? nodeText(replica.nodes[thing.slot]) : podText(replica, thing.slot);
       this.actions.tip(text.split(", ").join("\n"), event);
-    } else this.actions.tip("");
+    } else this.actions.tip("", event);
     if (!same) this.actions.refresh();
   }
 

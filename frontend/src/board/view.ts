@@ -24,6 +24,7 @@ import { exportDialog } from "./export-dialog";
 import { INTERACTIVE, Interactive } from "./interactive";
 import { loadKey } from "./load-generators";
 import { MapTools } from "./map";
+import { MessageLine } from "./message";
 import { MOMENT_EVENT, type Moment } from "./moment";
 import { ReplayZoom } from "./replay-zoom";
 import { SlideZoom, slideWidth } from "./slide-zoom";
@@ -109,7 +110,7 @@ export class View {
   private readonly creator: HTMLElement;
   private readonly exporter: HTMLElement;
   private readonly help: HTMLElement;
-  private readonly message: HTMLElement = el("div", { class: "k8slab-toast", role: "status", hidden: true });
+  private readonly message: MessageLine;
   private readonly speaker: HTMLElement = el("div", { class: "k8slab-hidden", "aria-live": "polite" });
   private readonly loss: HTMLElement = el("p", { class: "k8slab-loss", role: "alert", hidden: true });
   private readonly outage: HTMLElement = el("p", { class: "k8slab-outage", role: "status", hidden: true });
@@ -125,7 +126,7 @@ export class View {
   private readonly slideZoom = new SlideZoom();
   private readonly replayZoom = new ReplayZoom();
   private readonly closing = new AbortController();
-  private readonly timers = { frame: 0, speech: 0, toast: 0 };
+  private readonly timers = { frame: 0, speech: 0 };
   /** Hosts render a widget before they attach it, so a view starts as not visible. */
   private visible = false;
   private theme = "";
@@ -193,8 +194,16 @@ export class View {
     const modes = [this.board.head, this.board.element, this.stage.element, this.interactive.element];
     this.picture = el("div", { class: "k8slab-board", tabindex: -1 }, ...modes, this.tip.element);
     this.panel = el("div", { class: "k8slab-panel" }, this.inspector.element, this.feed.element);
-    const anchor = el("div", { class: "k8slab-toast-anchor" }, this.message);
-    this.body = el("div", { class: "k8slab-body" }, this.picture, this.legend.element, anchor, this.panel);
+    this.message = new MessageLine(this.model, () => this.focusPicture());
+    this.model.on("change:intent", actions.refresh);
+    this.body = el(
+      "div",
+      { class: "k8slab-body" },
+      this.picture,
+      this.message.element,
+      this.legend.element,
+      this.panel,
+    );
     this.root.dataset.lmSuppressShortcuts = "true";
     const above = [this.loss, this.toolbar.element, this.outage, this.steps.element];
     this.root.append(...above, this.body, this.help, this.creator, this.exporter, this.speaker);
@@ -241,13 +250,10 @@ export class View {
     for (const query of ["(prefers-color-scheme: dark)", "(forced-colors: active)"]) {
       matchMedia(query).addEventListener("change", recolour, { signal });
     }
-    // A tooltip follows the pointer, so the keyboard's focus may be anywhere on the page.
-    const dismiss = (event: KeyboardEvent) => event.key === "Escape" && this.tip.show("", undefined);
-    window.addEventListener("keydown", dismiss, { signal, capture: true });
     for (const name of ["visibilitychange", "fullscreenchange"]) document.addEventListener(name, request, { signal });
     window.addEventListener("resize", request, { signal });
     const sizes = new ResizeObserver(request);
-    for (const part of [this.body, this.board.element, this.legend.element]) sizes.observe(part);
+    for (const part of [this.body, this.board.element, this.message.element, this.legend.element]) sizes.observe(part);
     const sight = new IntersectionObserver((entries) => {
       // A busy page reports several changes at once, and the last one holds.
       this.visible = entries[entries.length - 1].isIntersecting;
@@ -262,19 +268,23 @@ export class View {
     // The dock sends this event for the board's shortcut.
     this.root.addEventListener("k8slab-focus", () => {
       if (this.steps.isInPlace) this.steps.focus({ preventScroll: true });
-      else if (this.mode === "board") this.board.mirror.focus();
-      else this.picture.focus({ preventScroll: true });
+      else this.focusPicture();
     });
     this.root.addEventListener("focusout", (event) => {
       if (!this.board.mirror.element.contains(event.relatedTarget as Node)) this.board.focusOn(null);
     });
   }
 
+  private focusPicture(): void {
+    if (this.mode === "board") this.board.mirror.focus();
+    else this.picture.focus({ preventScroll: true });
+  }
+
   close(): void {
     this.closing.abort();
     cancelAnimationFrame(this.timers.frame);
     clearTimeout(this.timers.speech);
-    clearTimeout(this.timers.toast);
+    this.tip.show("", undefined);
     this.steps.close();
     this.board.close();
     try {
@@ -345,6 +355,7 @@ export class View {
     if (isInteractive) this.paintInteractive(space);
     const moving = isBoard ? this.paintBoard(now, space) : !isInteractive && this.paintStage(now, space);
     this.legend.usage.showBars(isBoard && this.board.hasMeters);
+    this.legend.element.classList.toggle("has-blocks", isBoard && this.board.hasSquares);
     this.loadKey.hidden = !isBoard || !this.board.hasLoad;
     this.root.dataset.time = String(timeline.time);
     this.revealInspector();
@@ -415,7 +426,7 @@ export class View {
       const height = Math.min(limit ?? USUAL_HEIGHT, inWindow);
       return { height, fit: place === "slide" || !limit ? "grow" : "scroll", scales: [1], shared };
     }
-    const free = this.body.clientHeight - this.legend.element.offsetHeight - 1;
+    const free = this.body.clientHeight - this.message.element.offsetHeight - this.legend.element.offsetHeight - 1;
     if (place === "dock") {
       const share = !shared ? 1 : this.inspector.tab ? 0.3 : 0.48;
       const height = Math.max(60, Math.floor(free * share));
@@ -490,6 +501,7 @@ export class View {
     this.toolbar.update(this.session, this.replay.playing);
     const mirror: Mirror = this.model.get("mirror") ?? {};
     if (this.loss.textContent !== this.lossText) this.showLoss();
+    this.message.closeIfOutdated();
     if (this.legendVersion !== replica.version) {
       this.legendVersion = replica.version;
       this.legend.update(replica);
@@ -570,6 +582,7 @@ export class View {
   }
 
   escape(): void {
+    this.message.close();
     if (!this.help.hidden) this.toggleHelp();
     else if (!this.creator.hidden) this.toggleCreate();
     else if (!this.exporter.hidden) this.toggleExport();
@@ -591,8 +604,7 @@ export class View {
 
   toggleHelp(): void {
     this.help.hidden = !this.help.hidden;
-    if (this.help.hidden && this.mode === "board") this.board.mirror.focus();
-    else if (this.help.hidden) this.picture.focus({ preventScroll: true });
+    if (this.help.hidden) this.focusPicture();
     else this.help.querySelector("button")?.focus({ preventScroll: true });
   }
 
@@ -601,12 +613,7 @@ export class View {
     if (!notice?.text) return;
     // The kernel answers with a notice if there are no steps.
     this.awaitsSteps = false;
-    const isError = notice.level === "error";
-    this.message.textContent = notice.text;
-    this.message.classList.toggle("is-error", isError);
-    this.message.hidden = false;
-    clearTimeout(this.timers.toast);
-    this.timers.toast = window.setTimeout(() => this.message.toggleAttribute("hidden", true), isError ? 9000 : 4500);
+    this.message.show(notice.text, notice.level === "error");
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { svgEl } from "../../../k8slab/widgets/static/elements.js";
 import type { Layout, Placed } from "./cards";
-import { clientColours, isCall } from "./clients";
+import { clientColours, clientMarker, isCall } from "./clients";
 import type { Link, Point } from "./model";
 
 /** Pixels: from a card's left edge to the line that connects a Service to its Pods, and the radius of corners. */
@@ -10,6 +10,8 @@ const TRUNK = 11;
 const CORNER = 7;
 /** Lines attach within this many pixels from the top of a box. */
 const ATTACH = 40;
+/** A client's shape is this many pixels before the end of its line, just behind the arrowhead. */
+const MARKER = 13;
 
 export type Routes = Map<Link, Point[]>;
 
@@ -80,7 +82,7 @@ function attach(box: Rect, share: number): number {
   return box.top + Math.min(box.bottom - box.top, ATTACH) * share;
 }
 
-/** Return one SVG group for each route. Every client's lines have their own colour. */
+/** Return one SVG group for each route. Every client's lines have their own colour and shape. */
 export function drawLines(routes: Routes, layout: Layout): Map<Link, SVGElement> {
   const [{ tracks }, colours] = [layout, clientColours(layout)];
   const drawn = new Map<Link, SVGElement>();
@@ -94,6 +96,8 @@ export function drawLines(routes: Routes, layout: Layout): Map<Link, SVGElement>
     if (isCall(link)) {
       group.style.color = colours.get(link.source) ?? "";
       group.append(svgEl("circle", { cx: points[0][0], cy: points[0][1], r: 3.5 }));
+      const [[fromX], [x, y]] = points.slice(-2);
+      group.append(...clientMarker(colours, link.source, [x - MARKER * Math.sign(x - fromX), y]));
     }
     group.append(svgEl("path", { d: rounded(points) }));
     if (tracks.has(link)) group.append(svgEl("polygon", { points: arrowhead(points) }));

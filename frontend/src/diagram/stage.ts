@@ -54,7 +54,7 @@ export class Stage {
     const body = el("div", { class: "k8slab-parts" }, main, this.aside);
     this.element = el("div", { class: "k8slab-diagram", hidden: true }, el("style", {}, css), body);
     this.element.addEventListener("pointerover", (event) => this.point(event));
-    this.element.addEventListener("pointerout", () => this.point(null));
+    this.element.addEventListener("pointerout", (event) => this.point(event));
     this.canvas.addEventListener("click", (event) => this.click(event.target as Element));
     // Rebuilding changes the observed height, which is not allowed inside the observer's callback.
     // JupyterLab hides the page for a moment when its theme changes, and hidden cards have no positions.
@@ -197,8 +197,8 @@ export class Stage {
     return [...badges].find((badge) => title.startsWith(badge.dataset.probe ?? "")) ?? null;
   }
 
-  private point(event: PointerEvent | null): void {
-    const target = event?.target as Element | undefined;
+  private point(event: PointerEvent): void {
+    const target = event.type === "pointerout" ? undefined : (event.target as Element);
     const flight = target && this.dots.flightAt(target);
     const probe = target?.closest<HTMLElement>("[data-probe]");
     this.dots.held = Boolean(flight);
@@ -210,7 +210,7 @@ export class Stage {
       const action = probe.matches(".is-on") ? _("Click to make it fail.") : _("Forced to fail. Click to restore it.");
       text = [PROBES[probe.dataset.probe ?? ""]?.title, action].join("\n");
     }
-    this.actions.tip(text, event ?? undefined);
+    this.actions.tip(text, event);
     this.highlight();
   }
 

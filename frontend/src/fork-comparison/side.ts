@@ -68,6 +68,7 @@ export class Side {
     const scene = { still, found: null, changes: { created: new Set<number>(), deleted: [] } };
     const moves = this.board.paint(now, { height: HEIGHT, fit: "grow", scales: [1], shared: false }, scene);
     this.legend.usage.showBars(this.board.hasMeters);
+    this.legend.element.classList.toggle("has-blocks", this.board.hasSquares);
     return moves;
   }
 }

@@ -1,9 +1,12 @@
 // Very many nodes on the canvas: squares in batches, or a density map made of pixels.
 
+import { blockImage } from "../../../frontend/src/board/block-shapes";
 import { paintOverloadMark } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
 import { CORDONED, READY } from "./replica.js";
 import { DENSITY, M } from "./layout.js";
+
+export const blockColour = ({ name, colours }) => (name === "Running" ? colours.fill : colours.line);
 
 export class Blocks {
   constructor(painter) {
@@ -40,7 +43,10 @@ export class Blocks {
     if (plan.size >= 5) g.stroke(paths.card);
     g.lineWidth = 1.5;
     g.strokeStyle = this.painter.colours["orange-line"];
+    g.setLineDash([3, 2]);
     g.stroke(paths.cordoned);
+    g.setLineDash([]);
+    g.lineWidth = 3;
     g.strokeStyle = this.painter.colours["vermillion-line"];
     g.stroke(paths.trouble);
   }
@@ -55,8 +61,14 @@ export class Blocks {
     }
     lists.forEach((places, state) => {
       if (!places.length) return;
-      g.fillStyle = this.painter.colours[LOOK.states[state].colours.fill];
-      for (const place of places) g.fillRect(place.x, place.y, place.w, place.h);
+      const { name } = LOOK.states[state];
+      g.fillStyle = this.painter.colours[blockColour(LOOK.states[state])];
+      if (name === "Running") {
+        for (const place of places) g.fillRect(place.x, place.y, place.w, place.h);
+        return;
+      }
+      const image = blockImage(name, Math.round(plan.size * this.painter.ratio), g.fillStyle);
+      for (const place of places) g.drawImage(image, place.x, place.y, place.w, place.h);
     });
   }
 

@@ -1,7 +1,9 @@
 // The parts around the board: legend, help.
 
+import { blockSymbol } from "../../../frontend/src/board/block-shapes";
 import { UsageLegend } from "../../../frontend/src/board/usage";
 import { _ } from "../../../frontend/src/i18n";
+import { blockColour } from "./blocks.js";
 import { button, el, stateIcon } from "./elements.js";
 import { READY } from "./replica.js";
 
@@ -46,7 +48,7 @@ export class Legend {
       const number = replica.counts[code];
       let item = this.items.get(code);
       if (!item && (number > 0 || state.name === "Running")) {
-        item = el("span", { class: "k8slab-state" }, stateIcon(code), el("b", {}), state.name);
+        item = el("span", { class: "k8slab-state" }, stateIcon(code), blockSymbol(state.name, blockColour(state)), el("b", {}), state.name);
         item.style.order = String(code);
         this.items.set(code, item);
         this.element.appendChild(item);

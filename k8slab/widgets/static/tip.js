@@ -1,15 +1,18 @@
 // What is said beside the pointer: the first line is its title.
 
 import { el } from "./elements.js";
+import { TipHold } from "../../../frontend/src/board/tip-hold";
 
 export class Tip {
   // `ground` is the element that the tip stays within.
   constructor(ground) {
     this.ground = ground;
     this.element = el("div", { class: "k8slab-tip", hidden: true });
+    this.hold = new TipHold(this.element, (text, event) => this.show(text, event));
   }
 
   show(text, event) {
+    if (this.hold.defers(text, event)) return;
     this.element.hidden = !text;
     if (!text) return;
     const [first, ...rest] = text.split("\n");
