@@ -2,6 +2,7 @@
 
 import { el, svgEl } from "../../../k8slab/widgets/static/elements.js";
 import { _ } from "../i18n";
+import { type Cut, cutsFor, FOLD_KEY, folded, foldedY } from "./folding";
 import { between } from "./motion";
 import { CHAPTER_KEY, CHOICE_KEY, type Drawing, type Form, type Scene, type Shape, shapesOf } from "./shapes";
 import { ShapeGroup } from "./svg";
@@ -15,6 +16,8 @@ const WIDE_FROM = 0.74;
 const MAX_NARROW_SCALE = 1.15;
 /** The pixels beside the drawing, which a scroll bar may take. */
 const MARGIN = 12;
+/** Rows fold and unfold within this share of a motion, before the actor's arrow reaches them. */
+const FOLDING = 0.3;
 
 export interface Room {
   /** The height in pixels that the drawing should fit into. It is infinite in a page that grows with the drawing. */
@@ -40,6 +43,10 @@ export class Picture {
   private index = 0;
   private scale = 1;
   private frame = 0;
+  /** What is folded away, unless the user has asked to see all of this step. */
+  private cuts: Cut[] = [];
+  private isUnfolded = false;
+  private readonly sizes = new ResizeObserver(() => requestAnimationFrame(() => this.refold()));
   private hidesChapters = false;
   /** The function that takes the choice, while a question is open. */
   private answer: ((target: string) => void) | undefined;
@@ -54,14 +61,24 @@ export class Picture {
       if (step) choose(Number(step));
       const target = (event.target as Element).closest<SVGElement>(`[data-key^="${CHOICE_KEY}"]`)?.dataset.target;
       if (target) this.answer?.(target);
+      if ((event.target as Element).closest(`[data-key^="${FOLD_KEY}"]`)) this.unfold();
     });
+    this.element.addEventListener("keydown", ({ key, target }) => {
+      if (key === "Enter" && target === this.element) this.unfold();
+    });
+    this.sizes.observe(this.element);
+  }
+
+  private unfold(): void {
+    this.isUnfolded = true;
+    this.finish();
   }
 
   /** Replace the scene. It is drawn by the next call of `fit`. */
   open(scene: Scene | undefined): void {
     this.stop();
     [this.scene, this.drawing, this.all] = [scene, undefined, []];
-    [this.answer, this.marked] = [undefined, {}];
+    [this.answer, this.marked, this.cuts, this.isUnfolded] = [undefined, {}, [], false];
     this.element.hidden = !scene;
     this.shapes.draw([]);
   }
@@ -81,13 +98,11 @@ export class Picture {
     // The margin is explicit so that the drawing stays in place when a scroll bar appears.
     Object.assign(this.svg.style, {
       width: `${drawing.width * scale}px`,
-      height: `${Math.floor(drawing.height * scale)}px`,
       marginLeft: `${Math.floor((width - drawing.width * scale) / 2)}px`,
     });
     if (isSame) return;
     if (drawing !== this.drawing) this.all = shapesOf(drawing);
     [this.drawing, this.scale] = [drawing, scale];
-    this.svg.setAttribute("viewBox", `0 0 ${drawing.width} ${drawing.height}`);
     this.finish();
     this.reveal("instant");
   }
@@ -96,11 +111,13 @@ export class Picture {
   show(index: number): void {
     const [before, duration] = [this.present, index === this.index + 1 ? FORWARD : QUICK];
     const moves = index !== this.index && this.drawing && !this.still.matches && !document.hidden;
-    this.marked = {};
-    this.finish();
-    [this.index, this.answer] = [index, undefined];
+    const { cuts } = this;
+    this.stop();
+    this.isUnfolded &&= index === this.index;
+    [this.index, this.answer, this.marked] = [index, undefined, {}];
+    this.fold();
     this.reveal(moves ? "smooth" : "instant");
-    if (moves) this.move(before, duration);
+    if (moves) this.move(before, cuts, duration);
     else this.finish();
   }
 
@@ -126,8 +143,38 @@ export class Picture {
   /** Mark the right answer and the learner's choice until another step is shown. */
   judge(right: string | undefined, chosen: string | undefined): void {
     this.marked = { right, wrong: chosen === right ? undefined : chosen };
-    if (!this.element.classList.contains("is-moving")) this.finish();
+    this.settle();
+  }
+
+  /** Adapt the picture to its room and its marks. A motion that is under way goes on. */
+  private settle(): void {
+    if (this.element.classList.contains("is-moving")) this.fold();
+    else this.finish();
     this.reveal("instant");
+  }
+
+  /** Fold the narrow form again, because a text or a panel beside it has changed its height. */
+  private refold(): void {
+    if (this.drawing?.needed.length && !this.isUnfolded) this.settle();
+  }
+
+  /** Choose the cuts for the present room, and give the drawing the height that is left. */
+  private fold(): void {
+    const { drawing, scale } = this;
+    if (!drawing) return;
+    // The element may be as high as its content, so it is measured with the whole drawing.
+    this.resize(drawing.width, drawing.height);
+    const keys = this.question || this.isUnfolded ? undefined : drawing.needed[this.index];
+    const room = keys ? this.element.clientHeight / scale : 0;
+    const { right, wrong } = this.marked;
+    const isNeeded = ({ key, target }: Shape) => keys?.includes(key) || target === right || target === wrong;
+    this.cuts = room ? cutsFor(this.present, isNeeded, room - MARGIN / scale) : [];
+    if (this.cuts.length) this.resize(drawing.width, Math.max(foldedY(this.cuts, drawing.height), room));
+  }
+
+  private resize(width: number, height: number): void {
+    this.svg.style.height = `${Math.floor(height * this.scale)}px`;
+    this.svg.setAttribute("viewBox", `0 0 ${width} ${height}`);
   }
 
   /** The frame of the open question, if its choices are in the picture. */
@@ -142,13 +189,14 @@ export class Picture {
     return this.hidesChapters ? shapes.filter((one) => !one.isSpoiler && !one.key.startsWith(CHAPTER_KEY)) : shapes;
   }
 
-  private move(before: Shape[], duration: number): void {
+  private move(before: Shape[], cuts: Cut[], duration: number): void {
     const after = this.present;
     let start = 0;
     const advance = (now: number) => {
       start ||= now;
       if (now - start >= duration) return this.finish();
-      this.draw(between(before, after, (now - start) / duration));
+      const share = (now - start) / duration;
+      this.draw(folded(between(before, after, share), cuts, this.cuts, Math.min(share / FOLDING, 1)));
       this.frame = requestAnimationFrame(advance);
     };
     this.element.classList.add("is-moving");
@@ -161,14 +209,21 @@ export class Picture {
     this.finish();
   }
 
-  stop(): void {
+  /** Stop for good, because the widget's view is removed. */
+  close(): void {
+    this.stop();
+    this.sizes.disconnect();
+  }
+
+  private stop(): void {
     cancelAnimationFrame(this.frame);
     this.element.classList.remove("is-moving");
   }
 
   private finish(): void {
     this.stop();
-    this.draw(this.present);
+    this.fold();
+    this.draw(folded(this.present, this.cuts, this.cuts, 1));
   }
 
   private draw(shapes: Shape[]): void {
@@ -185,9 +240,10 @@ export class Picture {
     const focus = answer ?? this.question?.focus ?? this.drawing?.focus[this.index];
     if (!focus) return;
     const { scrollTop, clientHeight } = this.element;
-    const [top, bottom] = [focus[0] * this.scale - MARGIN, focus[1] * this.scale + MARGIN];
+    const [first, last] = focus.map((y) => foldedY(this.cuts, y) * this.scale);
+    const [top, bottom] = [first - MARGIN, last + MARGIN];
     // The actors are at the top, so the picture starts there whenever it can.
-    const start = bottom <= clientHeight ? 0 : Math.max(scrollTop, bottom - clientHeight);
+    const start = last <= clientHeight ? 0 : Math.max(scrollTop, bottom - clientHeight);
     this.element.scrollTo({ top: Math.min(top, start), behavior });
   }
 }

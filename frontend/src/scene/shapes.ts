@@ -37,6 +37,8 @@ export interface Drawing {
   shapes: Partial<Shape>[];
   steps: number[][];
   focus: Focus[];
+  /** The keys of the shapes that each step does not fold away. The wide form never folds, and has no entries. */
+  needed: string[][];
   /** The frames of the questions whose choices are in the picture, by the index of the step that answers them. */
   questions?: Record<number, { shapes: number[]; focus: Focus }>;
 }

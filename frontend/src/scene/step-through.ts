@@ -250,7 +250,7 @@ export class StepThrough {
   /** Stop all timers, because the widget's view is removed. */
   close(): void {
     this.pause();
-    this.picture.stop();
+    this.picture.close();
     this.histories.reset();
     this.sizes.disconnect();
   }

@@ -84,7 +84,7 @@ function text(shape: Shape, paint: Attributes): Part {
     x: shape.x,
     y: (shape.y + BASELINE * shape.size).toFixed(1),
     "font-size": shape.size,
-    textLength: shape.width,
+    textLength: shape.width || undefined,
     lengthAdjust: "spacingAndGlyphs",
     "font-weight": shape.isBold ? 700 : undefined,
   };

@@ -29,5 +29,6 @@ def _encoded(drawing: Drawing) -> dict[str, Any]:
         "shapes": msgspec.json.decode(msgspec.json.encode(list(indexes))),
         "steps": steps,
         "focus": [list(one) for one in drawing.focus],
+        "needed": list(drawing.needed),
         "questions": questions,
     }

@@ -26,17 +26,19 @@ def lay_out(story: Storyboard, form: Form) -> Drawing:
     height = math.ceil(max((places.height for _page, places in pages), default=0))
     bar, count = Box(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
     steps: list[list[Shape]] = []
-    focus, frames = [], {}
+    focus, needed, frames = [], [], {}
     for page, places in pages:
         for number, step in enumerate(page.steps):
             picture = _Picture(page, places, number, step)
             shapes = picture.shapes()
             steps.append([*shapes, *chapter_shapes.draw_chapters(story, len(steps), count, bar)])
             focus.append(picture.focus())
+            if not places.is_wide:
+                needed.append(picture.needed())
             prompt = story.prompts.get(len(steps))
             if prompt and (frame := question_frame(prompt, places, number, step, shapes)):
                 frames[len(steps)] = frame
-    return Drawing(width, round(bar.bottom), steps, focus, frames)
+    return Drawing(width, round(bar.bottom), steps, focus, frames, needed)
 
 
 class _Picture:
@@ -60,6 +62,17 @@ class _Picture:
         boxes = [*(self._drawn[key] for key in self._path.cards), *map(self._places.machines.get, self._path.machines)]
         found = [box for box in boxes if box] or [self._actor]
         return round(min(box.y for box in found)), round(max(box.bottom for box in found))
+
+    def needed(self) -> list[str]:
+        """Return the keys of the boxes that the actor reads, changes or judges, or that have a deciding field."""
+        path, step, keys = self._path, self._step, []
+        for key, card in step.cards.items():
+            if key in (path.watched, *path.cards) or any(chip.is_deciding for chip in card.chips):
+                keys.append(f"card/{key}/box")
+        for key, machine in step.machines.items():
+            if key in path.machines or machine.verdict:
+                keys.append(f"node/{key}/box")
+        return keys
 
     def _areas(self) -> list[Shape]:
         canvas, places, step = Canvas("area/", Phase.WATCH), self._places, self._step

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from enum import IntEnum
 from typing import Literal, NamedTuple
 
@@ -89,6 +89,7 @@ class Drawing(NamedTuple):
         steps: the shapes of each entry, from back to front.
         focus: for each entry, the top and bottom of what changes, which a window that scrolls keeps in view.
         questions: the frames of the questions whose choices are in the picture, by the index of the answering step.
+        needed: for each entry of the narrow form, the keys of the boxes that it is about. A low window folds others.
     """
 
     width: int
@@ -96,3 +97,4 @@ class Drawing(NamedTuple):
     steps: list[list[Shape]]
     focus: list[tuple[float, float]]
     questions: Mapping[int, Frame] = {}
+    needed: Sequence[list[str]] = ()
