@@ -35,6 +35,8 @@ class PageCards:
         self._story, self._past, self._chosen, self._keys = story, story.past, chosen, chosen.keys
         #: The fields that commands have changed. They stay on their cards, because later steps follow from them.
         self._asked: dict[Subject, dict[str, None]] = {}
+        #: The objects that have had an owner in an earlier step.
+        self._owned: set[Subject] = set()
         self._has_labels = any(map(_concerns_labels, chosen.moments))
 
     def deciding(self, moment: Moment) -> list[tuple[Subject | None, Chip]]:
@@ -52,12 +54,14 @@ class PageCards:
         past, made, subjects = self._past, self._story.cards, moment.subjects()
         named = dict.fromkeys([*subjects, *(subject for subject, _chip in deciding if subject), *moment.sources(past)])
         used = {tuple(one.target) for obj in objects.values() if obj.kind == "Pod" for one in named_by(obj)}
-        timers, cards = self._story.timers(moment), {}
+        timers, cards, released = self._story.timers(moment), {}, self._released(moment, objects)
         for key, members in self._chosen.cards.items():
             shown = next((one for one in named if self._keys.get(one) == key), None) if members[1:] else members[0]
             if present := [objects[one] for one in members if one in objects]:
                 card = made.stack(present, shown) if members[1:] else made.single(present[0], moment, self._has_labels)
                 card.owner = next((self._keys[one] for one in owners_of(present[0]) if one in self._keys), "")
+                if all(one in released for one in members if one in objects):
+                    card.chips.append(Chip("", _("no owner")))
             elif shown and (shown in named or shown in used):
                 card = made.absent(shown, *self._absence(shown, moment))
                 if not shown[2] and moment.first.details.get("verb") in _COLLECTION_VERBS:
@@ -84,6 +88,12 @@ class PageCards:
         if subjects and (key := self._keys.get(subjects[0], "")) in cards:
             cards[key].chips += self._failure(moment, has_fields=bool(deciding))
         return cards
+
+    def _released(self, moment: Moment, objects: dict[Subject, Any]) -> set[Subject]:
+        """Return the objects that have lost their owners by a moment."""
+        earlier = {one: obj for one in moment.subjects() if (obj := self._past.get(one, moment.before))}
+        self._owned |= {one for one, obj in (*earlier.items(), *objects.items()) if obj.metadata.ownerReferences}
+        return {one for one, obj in objects.items() if one in self._owned and not obj.metadata.ownerReferences}
 
     def _failure(self, moment: Moment, has_fields: bool) -> Iterator[Chip]:
         """Yield the probe that fails or the request that is refused, and Kubernetes' message if no field says why."""

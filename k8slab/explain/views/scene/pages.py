@@ -66,12 +66,15 @@ class Chooser:
     def __init__(self, past: Past) -> None:
         self._past = past
         self._owners: dict[Subject, Subject] = {}
+        #: The owners that an object has in turn, if the story changes them.
+        self._new_owners: dict[Subject, tuple[tuple[Subject, ...], ...]] = {}
 
     def pages(self, moments: list[Moment]) -> list[Chosen]:
         """Return the pages of consecutive moments."""
         for moment in moments:
             for subject in moment.subjects():
                 self._note_owners(subject, moment)
+                self._note_new_owners(subject, moment)
         roots = {self._root(subject) for moment in moments for subject in moment.subjects()}
         is_large = sum(root[0] in (*OWNS, "Pod") for root in roots) > MAX_WORKLOADS
         pages, workload = [Chosen()], None
@@ -113,6 +116,11 @@ class Chooser:
             if owner is None:
                 return
             self._owners[subject], subject = owner, owner
+
+    def _note_new_owners(self, subject: Subject, moment: Moment) -> None:
+        old, new = (self._past.get(subject, one) for one in (moment.before, moment.revision))
+        if old and new and (owners := tuple(owners_of(new))) != tuple(owners_of(old)):
+            self._new_owners[subject] = (*self._new_owners.get(subject, ()), owners)
 
     def _ancestors(self, subject: Subject) -> list[Subject]:
         found = [subject]
@@ -177,10 +185,11 @@ class Chooser:
 
     def _stacked(self, subjects: Iterable[Subject]) -> dict[str, list[Subject]]:
         """Return the objects of each card. The largest groups become stacks until the cards fit."""
-        groups: dict[tuple[str, Subject | None], list[Subject]] = defaultdict(list)
+        groups: dict[tuple[str, Subject | None, object], list[Subject]] = defaultdict(list)
         in_column: dict[int, int] = defaultdict(int)
         for subject in subjects:
-            groups[subject[0], self._owners.get(subject)].append(subject)
+            # A stack has one line to its owner, so an object that is released or adopted cannot stay in it.
+            groups[subject[0], self._owners.get(subject), self._new_owners.get(subject)].append(subject)
             in_column[_COLUMNS.get(subject[0], 0)] += 1
         stacks = set()
         for group, members in sorted(groups.items(), key=lambda item: (item[0][0] != "Pod", -len(item[1]))):
@@ -199,7 +208,9 @@ class Chooser:
     def _columns(self, cards: dict[str, list[Subject]]) -> list[list[str]]:
         """Return the cards by column. Those of one owner stay together, in the order of their owners."""
         # Workloads come first, so that what stands alone does not separate an owner from what it owns.
-        listed = sorted((one for members in cards.values() for one in members), key=lambda one: one[0] not in OWNS)
+        # For the same reason, an object that is released or adopted comes after its owner's other objects.
+        listed = [one for members in cards.values() for one in members]
+        listed.sort(key=lambda one: (one[0] not in OWNS, one in self._new_owners))
         order = {subject: number for number, subject in enumerate(listed)}
         by_number: dict[int, list[str]] = defaultdict(list)
         for key in sorted(cards, key=lambda key: [order.get(one, 0) for one in self._ancestors(cards[key][0])[::-1]]):

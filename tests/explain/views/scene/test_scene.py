@@ -217,3 +217,18 @@ def test_a_secrets_values_never_appear_and_text_stays_text():
     everything = " ".join(text for step in texts for text in step)
     assert "data.password" in everything and "<script>&" in everything
     assert "hunter2" not in everything and "aHVudGVy" not in everything and "bmV3LWh1bnRlcjI" not in everything
+
+
+@pytest.mark.parametrize("replicas", [2, 6])
+def test_a_released_pod_is_drawn_apart_from_its_replicaset(replicas):
+    lab = played(CREATE.replace("=2", f"={replicas}"))
+    name = lab.list("pods", "default")[0].metadata.name
+    lab.kubectl(f"label pod {name} app=debug --overwrite", echo=False)
+    lab.run("20s")
+    shapes = at(lab, "Running and ready")
+    key = next(one.key.split("/")[1] for one in shapes if one.key.startswith("card/") and name[-5:] in one.text)
+    assert card(shapes, name[-5:]).startswith("Running Pod") and "no owner" in card(shapes, name[-5:])
+    assert [one.key for one in shapes if one.key.startswith("link/") and one.key.endswith(f"/{key}")] == []
+    tops = {one.key: one.y for one in shapes if one.key.startswith("card/") and one.key.endswith("/box")}
+    assert max(tops, key=tops.get) == f"card/{key}/box"
+    assert "no owner" not in words(at(lab, "kubectl label"))
