@@ -115,7 +115,7 @@ def test_from_the_home_page_to_the_explanation_of_a_failed_node(visit, shot):
     expect(steps).to_contain_text("6 of 6")
     expect(question.get_by_text("The ReplicaSet controller creates")).to_be_hidden()
     expect(page.locator("#k8slab-dock .k8slab-legend")).to_be_hidden()
-    question.get_by_role("radio", name="restartPolicy").click()
+    question.get_by_role("radio", name="terminationGracePeriodSeconds").click()
     expect(question.get_by_text("The ReplicaSet controller creates")).to_be_visible()
     expect(steps).to_contain_text("7 of 14")
 

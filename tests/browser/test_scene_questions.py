@@ -58,8 +58,8 @@ def test_an_actor_a_field_and_a_node_are_chosen_in_the_picture(live, width):
     onward.click()
     for one in steps.locator(CHOICES).all():
         expect(one).to_be_in_viewport(ratio=1)
-    choice(steps, "restartPolicy").click()
-    expect(steps).to_contain_text("✗ You chose: spec.template.spec.restartPolicy")
+    choice(steps, "readyReplicas").click()
+    expect(steps).to_contain_text("✗ You chose: status.readyReplicas")
     assert marked(steps, "right").endswith(" spec.replicas")
 
     onward.click()

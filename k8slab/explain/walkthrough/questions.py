@@ -18,7 +18,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.activity import WAIT
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.seed import Streams
-from k8slab.explain.walkthrough.field_choices import field_choices, is_background, is_named
+from k8slab.explain.walkthrough.field_choices import field_choices, is_background, is_hinted, is_named
 from k8slab.explain.walkthrough.model import (
     API_SERVER,
     FAULT,
@@ -213,6 +213,8 @@ def mixed_questions(found: Walkthrough, order: Order) -> dict[int, Question]:
         why = None if entry.rule in rules else question_before(found, index, "why")
         if why and (why.options[why.right].name, why.options[why.right].path) in shown:
             why = None
+        if why and is_hinted(entry.text, why.choices[why.right], why.choices):
+            why = None
         is_early = order.is_drawn_early(index, found.groups[index][0])
         usual = None if is_early else question_before(found, index, None, order)
         question = exact[index] or (why if is_turn else None) or usual or why
@@ -283,7 +285,7 @@ def _why(found: Walkthrough, index: int) -> Question | None:
     deciding = [one for one in deciding if not _is_told(one, entry, above)]
     deciding.sort(key=lambda one: (one.value is None, one.source is not decision.object, is_background(entry, one)))
     for right in deciding:
-        if wrong := list(islice(field_choices(entry, right), _WRONG - 1)):
+        if wrong := field_choices(entry, right)[: _WRONG - 1]:
             text = (
                 _("{sentence} Which of these flags decides that?")
                 if right.source is None

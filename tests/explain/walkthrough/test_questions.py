@@ -6,7 +6,7 @@ from k8slab.explain.views.walkthrough import questions_of
 from k8slab.explain.walkthrough.questions import question_before
 from k8slab.widgets.step_through import steps_data
 from tests.explain.walkthrough import fairness
-from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, played
+from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, played, pod
 
 
 def ask(lab, words, subject=None):
@@ -75,7 +75,7 @@ def test_why_tells_the_sentence_and_offers_one_deciding_field(failed):
     text, right, wrong = ask(failed, "before it deletes", "why")
     assert "waits 5m" in text and "tolerat" not in text
     assert right == "spec.tolerations[1].tolerationSeconds"
-    assert wrong == {"spec.restartPolicy", "spec.terminationGracePeriodSeconds"}
+    assert wrong == {"spec.activeDeadlineSeconds", "spec.terminationGracePeriodSeconds"}
     # The second deciding flag, --node-monitor-period, is no choice.
     assert ask(failed, "heartbeat", "why")[1:] == (
         "--node-monitor-grace-period",
@@ -121,3 +121,32 @@ def test_the_experiment_notices_a_field_that_does_decide(failed):
     index, question = next(one for one in questions_of(found, "why").items() if "waits 5m" in one[1].text)
     right, values = question.options[question.right], {"tolerationSeconds": (30,)}
     assert fairness.verdict(failed, found.groups[index][0], right, values) == "changed"
+
+
+@pytest.mark.parametrize(
+    ("words", "right", "mistaken"),
+    [
+        ("ReplicaSet controller creates", "spec.replicas", "status.readyReplicas"),
+        ("starts the container", "spec.nodeName", "spec.nodeSelector"),
+        ("first readiness probe", "readinessProbe.initialDelaySeconds", "readinessProbe.timeoutSeconds"),
+    ],
+)
+def test_a_wrong_field_is_about_the_same_thing_as_the_right_one(words, right, mistaken):
+    probe = {"readinessProbe": {"httpGet": {"port": 80}, "initialDelaySeconds": 8}}
+    _text, answer, wrong = ask(played(*([pod(probe)] if "probe" in words else [WEB]), "20s"), words, "why")
+    assert answer.endswith(right) and any(one.endswith(mistaken) for one in wrong)
+
+
+@pytest.mark.parametrize(("limit", "is_offered"), [("64", False), ("65", True)])
+def test_a_limit_is_no_wrong_choice_if_the_request_may_be_its_copy(limit, is_offered):
+    lab = played(pod({"resources": {"requests": {"cpu": "64"}, "limits": {"cpu": limit}}}), "5s")
+    asked = [one.choices for one in questions_of(lab.walkthrough()._found, "why").values()]
+    (choices,) = [one for one in asked if "spec.containers[0].resources.requests.cpu" in one]
+    assert ("spec.containers[0].resources.limits.cpu" in choices) == is_offered
+
+
+def test_the_scene_does_not_ask_for_a_field_that_a_word_of_the_sentence_gives_away():
+    lab = played(pod({"image": "busybox:1.37", "command": ["sleep", "1"]}), "40s")
+    assert ask(lab, "restarts", "why")[1] == "spec.restartPolicy"
+    for text, question in asked_in_scene(lab).items():
+        assert "restart" not in text or "spec.restartPolicy" not in question["choices"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.explain.views.scene import fields, paths
+from k8slab.explain.views.scene import paths
 from k8slab.explain.views.scene.model import Card, Chip, Prompt
 from k8slab.explain.views.scene.pages import Chosen
 from k8slab.explain.views.scene.past import subject_of
@@ -31,11 +31,10 @@ def _prompt(story: Story, question: Question, page: Chosen) -> Prompt:
         return Prompt(question, targets, machines=[past.key(("machine", name)) for name in options])
     if question.subject != "why":
         return Prompt(question)
+    # A value would give the answer away if the sentence repeats it, or if the other fields are not set.
+    chips = [Chip("", text(one.path), path=text(one.path)) for one in options]
     if (source := options[0].source) is None:
-        # A decision records only the flags that it reads, so no flag shows its value.
-        return Prompt(
-            question, targets, card=Card("", options[0].name, "", chips=[Chip("", one.path) for one in options])
-        )
-    subject, chips = subject_of(source), [fields.chip_of(past, source, one.path) for one in options]
+        return Prompt(question, targets, card=Card("", options[0].name, "", chips=chips))
+    subject = subject_of(source)
     card = Card(text(subject[0]), story.cards.name(subject), text(subject[2]), chips=chips)
     return Prompt(question, targets, card=card, card_key=page.keys.get(subject, ""))

@@ -67,7 +67,7 @@ def test_the_card_and_the_scene_agree_and_only_the_first_answer_counts(asking, v
     asked.show_on_board()
     data, scene, verdicts, record = view.walkthrough, view._scene, [], asked.on_answer
     asked.on_answer = lambda number, correct: (verdicts.append(correct), record(number, correct))
-    right, wrong = asked.choices.index("spec.replicas"), asked.choices.index("spec.template.spec.restartPolicy")
+    right, wrong = asked.choices.index("spec.replicas"), asked.choices.index("status.readyReplicas")
     assert data["stops"] and data["question"]["choices"] == list(asked.choices)
     assert list(data["scene"]["narrow"]["questions"]) == [str(data["first"] + 1)]
     if place == "card":
