@@ -56,7 +56,7 @@ class Alternatives:
         """Return a field's `FieldControl`. A given suggestion replaces the search for one."""
         try:
             offered = self._offered(step, target)
-            control = control_of(offered)
+            control = self._experiment.control(offered)
             if suggestion is None:
                 suggestion = self._suggestion(step, offered)
             suggested = [] if suggestion is None else [control.parse(suggestion)]
@@ -70,7 +70,7 @@ class Alternatives:
         """Return the `Alternative` for a value in YAML. It has an ``error`` if the value is refused."""
         try:
             offered = self._offered(step, target)
-            control = control_of(offered)
+            control = self._experiment.control(offered)
             trial = self._experiment.trial(offered, control.parse(value))
         except K8sLabError as error:
             return {"target": target, "value": value, "error": _message(error)}

@@ -8,6 +8,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.explain.what_if import experiment
 from k8slab.notebook.lab import Lab
 from k8slab.widgets.alternatives import Alternatives, changeable_fields
+from tests.explain.walkthrough.rules.cases_gateway import LOCAL, routed
 from tests.explain.walkthrough.situations import job, played, pod
 
 CREATE = "create deployment web --image=nginx:1.28 --replicas=3"
@@ -218,3 +219,11 @@ def test_the_other_history_plays_from_the_step_that_the_field_decides():
     other = story.alternatives.alternative(step, target.rpartition(" ")[0] + " spec.selector", "{app: debug}")
     played_steps = other["walkthrough"]["steps"][other["walkthrough"]["first"] + 1 :]
     assert any("EndpointSlice controller adds" in one["text"] for one in played_steps)
+
+
+def test_an_enum_of_a_custom_resource_gets_a_choice():
+    story = Story(routed(LOCAL | {"namespace": "default"}, name="team/web"))
+    control = story.control("from")
+    # The reference of the Gateway API lists these values for a listener's routes.
+    assert (control["kind"], set(control["values"])) == ("choice", {"All", "Selector", "Same"})
+    assert control["suggestion"] == "All"

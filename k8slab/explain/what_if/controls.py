@@ -17,6 +17,7 @@ from k8slab.base.sim.duration import parse_duration
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.fields import steps
 from k8slab.explain.what_if.change import WhatIfError
+from k8slab.explain.what_if.custom_schema import Schema, part_of
 from k8slab.explain.what_if.offered import Offered
 from k8slab.kube.api import quantity, yaml_reader
 from k8slab.kube.api.decoding import Content, contents
@@ -122,14 +123,16 @@ class Control(NamedTuple):
             raise WhatIfError(_("The value is not valid YAML: {problem}").format(problem=error)) from None
 
 
-def control_of(field: Offered) -> Control:
-    """Return a field's control from the API's schema. For a flag or a custom resource, its value tells the type."""
+def control_of(field: Offered, schema: Schema | None = None) -> Control:
+    """Return a field's control from the API's or a custom resource's schema. Without one, its value tells the type."""
     kind, choices = _declared(field.source, field.path)
+    if schema and not kind:
+        kind, choices = _declared_in(schema, field.path)
     name, value = next(one for one in reversed(steps(field.path)) if isinstance(one, str)), field.value
     if not kind and isinstance(value, str) and _DURATION.fullmatch(value):
         return Control(Type.DURATION)
     kind = kind or _KINDS_OF_VALUES.get(type(value), "")
-    if kind == "bool" or (kind == "str" and choices):
+    if kind == "bool" or (kind in ("str", "enum") and choices):
         return Control(Type.CHOICE, choices or (False, True))
     if kind == "quantity":
         is_bytes = re.search(r"memory|storage|size|hugepages", name, re.IGNORECASE)
@@ -142,7 +145,7 @@ def control_of(field: Offered) -> Control:
     return Control({"float": Type.FRACTION, "str": Type.STRING}.get(kind, Type.YAML), choices)
 
 
-def _declared(source: Any, path: str) -> tuple[str, tuple[str, ...]]:
+def _declared(source: Any, path: str) -> tuple[str, tuple[Any, ...]]:
     """Return the kind of a field's `Content`, and its enum's values. The kind is "" if the schema does not have it."""
     if source is None or (isinstance(source, Unstructured) and not path.startswith("metadata.")):
         return "", ()
@@ -155,6 +158,16 @@ def _declared(source: Any, path: str) -> tuple[str, tuple[str, ...]]:
         else:
             return "", ()
     return ("" if content.kind == "any" else content.kind), choices
+
+
+def _declared_in(schema: Schema, path: str) -> tuple[str, tuple[Any, ...]]:
+    """Return the same for a custom resource, whose enums can have values of any type."""
+    for step in steps(path):
+        schema = part_of(schema, step if isinstance(step, str) else None)
+    if choices := tuple(one for one in schema.get("enum", ()) if one is not None):
+        return "enum", choices
+    kind = {"boolean": "bool", "integer": "int64", "array": "list"}.get(schema.get("type", ""), "")
+    return kind, tuple(part_of(schema, None).get("enum", ()))
 
 
 def _timestamp(value: Any) -> str:

@@ -22,7 +22,8 @@ from k8slab.explain.walkthrough.reasons import plain
 from k8slab.explain.what_if.candidates import candidates
 from k8slab.explain.what_if.change import Change, WhatIfError
 from k8slab.explain.what_if.comparison import Comparison, History, compare
-from k8slab.explain.what_if.controls import control_of
+from k8slab.explain.what_if.controls import Control, control_of
+from k8slab.explain.what_if.custom_schema import schema_of
 from k8slab.explain.what_if.offered import Offered
 from k8slab.explain.what_if.record import PastInput, Record
 from k8slab.explain.what_if.replay import Replay
@@ -91,6 +92,11 @@ class Experiment:
         self._earlier: Lab | None = None
         self._trials: dict[tuple[Any, ...], Trial] = {}
 
+    def control(self, offered: Offered) -> Control:
+        """Return a field's control."""
+        with self._cluster.gate.lock:
+            return control_of(offered, schema_of(self._cluster, offered.source))
+
     def trial(self, offered: Offered, value: Any) -> Trial:
         """Return the history in which a field has a value. Raises K8sLabError if the lab refuses it."""
         with self._lab.lock:
@@ -119,7 +125,7 @@ class Experiment:
             lab = self._lab_at_end()
             with lab.lock:
                 edit = _edit_of(lab.cluster, self._found, offered)
-                values = candidates(lab.cluster, offered, control_of(offered), edit and edit.before)
+                values = candidates(lab.cluster, offered, self.control(offered), edit and edit.before)
                 tries = _tries(lab.cluster)
             best, is_accepted = None, False
             for trial in self._accepted(offered, [*filter(is_allowed, values)][:tries]):

@@ -49,6 +49,8 @@ def change_of(cluster: Cluster, other: Cluster, origin: Origin) -> Change:
         )
     elif command:
         sentences.append(_("Or run the command."))
+    if value_at(origin.manifest, ("metadata", "annotations", "meta.helm.sh/release-name")):
+        sentences.append(_("Helm manages this object, so also change the chart or its values."))
     return Change(origin.name, field, origin.value, " ".join(sentences), yaml, command)
 
 

@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
+from difflib import get_close_matches
 from itertools import pairwise
 from typing import Any, NamedTuple
 
@@ -12,6 +14,7 @@ from k8slab.base.sim.journal import Entry
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.graph import POD_SPECS, Key, key_of
 from k8slab.explain.what_if.change import WhatIfError
+from k8slab.explain.what_if.custom_schema import DEFINITION, Schema, part_of, schema_in
 from k8slab.explain.what_if.paths import (
     Item,
     Path,
@@ -25,7 +28,9 @@ from k8slab.explain.what_if.paths import (
 )
 from k8slab.explain.what_if.record import Record
 from k8slab.kube.api.codec import load_documents, to_dict
+from k8slab.kube.api.core_v1 import Container
 from k8slab.kube.api.decoding import contents
+from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.api.ownership import controller_of
 from k8slab.kube.api.scheme import Resource
 
@@ -53,7 +58,7 @@ class Origin(NamedTuple):
     """The field that a what-if writes.
 
     Attributes:
-        manifest: the object's newest version, or the request for it if it was never stored.
+        manifest: the object's newest version with the field's items, or the request for it if it was never stored.
         is_created: whether the user's requests create the object.
         is_unchanged: whether the field that was asked about has that value already.
         is_constant: whether the written field has had only one value.
@@ -103,7 +108,9 @@ def origin_of(record: Record, resource: Resource, name: str, namespace: str, fie
     assert manifest is not None
     if (resource.kind, field) == ("Pod", _GRACE) and not _was_deleted_with_grace(record, key):
         field = "spec.terminationGracePeriodSeconds"
-    path = identified(parsed(_completed(field, resource), resource), manifest, value)
+    schema = schema_in(record.newest(Key(DEFINITION, "", resource.group_resource)), resource.version)
+    path = parsed(_completed(field, resource, schema), resource, schema)
+    path, manifest = _path_of(record, key, path, manifest, value)
     is_unchanged, changed_by = value_at(manifest, path) == value, _changed_by(record, key, path)
     if _REPORTED.match(text_of(path)) and not is_unchanged and not _has_own_status(record, resource, key, path):
         raise WhatIfError(
@@ -112,7 +119,7 @@ def origin_of(record: Record, resource: Resource, name: str, namespace: str, fie
         )
     # The items of the first version include those that admission adds.
     first = to_dict(record.versions[key][0].object) if key in record.versions else manifest
-    path = _with_defaults_of(path, first, manifest)
+    path = without_defaults(_with_defaults_of(path, first, manifest), filter(None, [_created(record, resource, key)]))
     while not changed_by and (found := _copied(record, key, path) or _template(record, key, path)):
         owner, above = found
         written = to_dict(owner)
@@ -144,17 +151,43 @@ def body_of(body: Any) -> Any:
         return None
 
 
-def _completed(field: str, resource: Resource) -> str:
+def _completed(field: str, resource: Resource, schema: Schema) -> str:
     """Return a path with the beginning that the user may leave out, as in ``containers[0].image``."""
-    if resource.custom or resource.untyped or re.split(r"[.[]", field)[0] in contents(resource.cls):
+    first, pod_spec = re.split(r"[.[]", field)[0], POD_SPECS.get(resource.kind)
+    if not first or ((resource.custom or resource.untyped) and not schema):
         return field
-    for prefix in ("spec", POD_SPECS.get(resource.kind, "spec"), "metadata"):
-        try:
-            parsed(f"{prefix}.{re.split(r'[.[]', field)[0]}", resource)
-        except WhatIfError:
-            continue
-        return f"{prefix}.{field}"
+    prefixes = ["", "spec.", *([f"{pod_spec}."] if pod_spec else []), "metadata."]
+    known = {name: prefix for prefix in reversed(prefixes) for name in _fields_at(prefix, resource, schema)}
+    if first in known:
+        return known[first] + field
+    if pod_spec and first in contents(Container):
+        raise WhatIfError(f"{first!r} is a field of a container: write 'containers[0].{field}'")
+    # A custom resource may keep fields that its schema does not declare.
+    if not schema and (close := get_close_matches(first, list(known), 1)):
+        raise WhatIfError(f"{resource.kind} has no field {first!r}: did you mean {close[0]!r}?")
     return field
+
+
+def _fields_at(prefix: str, resource: Resource, schema: Schema) -> list[str]:
+    """Return the names of the fields that can follow a prefix such as ``spec.``."""
+    if prefix == "metadata.":
+        return list(contents(ObjectMeta))
+    cls = None if schema else resource.cls
+    for name in prefix.split(".")[:-1]:
+        schema = part_of(schema, name)
+        cls = contents(cls)[name].cls if cls and name in contents(cls) else None
+    return list(contents(cls) if cls else schema.get("properties", ()))
+
+
+def _path_of(record: Record, key: Key, path: Path, manifest: dict[str, Any], value: Any) -> tuple[Path, dict[str, Any]]:
+    """Return a path with its items, and the newest manifest that has them. A taint, for example, may be gone by now."""
+    try:
+        return identified(path, manifest, value), manifest
+    except WhatIfError:
+        for earlier in (to_dict(one.object) for one in reversed(record.versions.get(key, ()))):
+            with suppress(WhatIfError):
+                return identified(path, earlier, value), earlier
+        raise
 
 
 def _creates(entry: Entry, resource: Resource) -> bool:

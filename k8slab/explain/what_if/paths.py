@@ -13,6 +13,7 @@ from difflib import get_close_matches
 from typing import Any, NamedTuple
 
 from k8slab.explain.what_if.change import WhatIfError
+from k8slab.explain.what_if.custom_schema import Schema, is_flat_map, part_of
 from k8slab.kube.api.decoding import Content, contents
 from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.api.scheme import Resource
@@ -47,7 +48,7 @@ class Item(NamedTuple):
 Path = tuple[str | Item, ...]
 
 
-def parsed(text: str, resource: Resource) -> Path:
+def parsed(text: str, resource: Resource, schema: Schema) -> Path:
     """Split a path by the schema, so that a label's key may have dots. Raises WhatIfError for an unknown field."""
     is_typed = not (resource.custom or resource.untyped)
     content = Content("struct", cls=resource.cls) if is_typed else _ANY
@@ -58,11 +59,16 @@ def parsed(text: str, resource: Resource) -> Path:
         if found is None:
             raise WhatIfError(f"{text!r} is not the path of a field, such as 'spec.containers[0].image'")
         name, rest = found["name"] or found["key"], rest[found.end() :]
-        if content.kind == "map" and found["name"] and content.element.kind not in _NESTED:
+        if content.kind == "list" and found["key"]:
+            holder = text_of(tuple(path))
+            raise WhatIfError(f"[{name}] is not an index: give the item's position, as in {holder}[0]")
+        is_flat = is_flat_map(schema) or (content.kind == "map" and content.element.kind not in _NESTED)
+        if is_flat and found["name"]:
             name, rest = name + rest, ""
         step = Item(int(found["index"])) if name is None else name
         is_metadata = not path and name == "metadata"
         content = Content("struct", cls=ObjectMeta) if is_metadata else _inside(content, tuple(path), step, resource)
+        schema = part_of(schema, name)
         path.append(step)
     return tuple(path)
 

@@ -6,8 +6,7 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-
-import msgspec
+from functools import partial
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.duration import format_duration
@@ -19,10 +18,10 @@ from k8slab.errors import K8sLabError
 from k8slab.explain.what_if.change import WhatIfError
 from k8slab.explain.what_if.counterparts import Counterparts
 from k8slab.explain.what_if.override import Override
-from k8slab.explain.what_if.paths import value_at, with_value
 from k8slab.explain.what_if.record import PastInput, Record
 from k8slab.explain.what_if.selecting import RepeatedCommand, selecting_words
-from k8slab.kube.api.request import Options, Request, Response
+from k8slab.explain.what_if.updates import rebased
+from k8slab.kube.api.request import Request, Response
 
 _QUOTED_OBJECT = re.compile(r'^ "" is invalid: patch: Invalid value: ".*}": ')
 
@@ -127,10 +126,12 @@ class Replay:
                 self._other_input(past, data)
 
     def _run_again(self, action: UserAction) -> None:
-        """Run a command that chooses its own objects, unless the histories are still the same."""
+        """Run a command whose requests depend on the cluster, unless the histories are still the same."""
         self._patch_if_due()
         if self.has_parted:
-            command = self._repeated[action.number] = RepeatedCommand(self._cluster, action, self._send_again)
+            command = self._repeated[action.number] = RepeatedCommand(
+                self._cluster, action, partial(self._send_again, action)
+            )
             self._running.append(command)
             self._resume(command)
 
@@ -138,7 +139,9 @@ class Replay:
         was_accepted = not past.is_refused and not (past.input and past.input.is_refused)
         request = request.replace(command=past.input.command if past.input else None)
         opened = self._cluster.sessions.opened
-        response = self._send(self._current(request) if self.has_parted else request, past.action, was_accepted)
+        if self.has_parted:
+            request = rebased(request, past, self._record, self._cluster)
+        response = self._send(request, past.action, was_accepted)
         if request.subresource in SESSIONS and request.resource == "pods":
             if was_accepted:
                 self._sessions[opened + 1 - self._session_offset] = opened + 1 if response.is_success else -1
@@ -146,9 +149,9 @@ class Replay:
         if was_accepted and self.has_parted and not response.is_success and request.subresource != "proxy":
             self._note_failure(past.action, past.entry, _message(response))
 
-    def _send_again(self, request: Request) -> Response:
+    def _send_again(self, action: UserAction, request: Request) -> Response:
         """Send a repeated command's request."""
-        return self._send(request, None, was_accepted=False)
+        return self._send(request, action, was_accepted=False)
 
     def _send(self, request: Request, action: UserAction | None, was_accepted: bool) -> Response:
         override = self._override
@@ -162,26 +165,11 @@ class Replay:
         response = self._gate.handle(rewritten, waited=True)
         if response.is_success or rewritten is not request:
             self._check_value(response, was_accepted)
-        if was_written and response.is_success and action and action.number in override.origin.changed_by:
+        is_kept = was_written and response.is_success and override.has_items()
+        if is_kept and action and action.number in override.origin.changed_by:
             text = _("{action} changed {field} in your lab. Here it keeps the other value.")
             self._note(text.format(action=_name(action), field=override.origin.field))
         return response
-
-    def _current(self, request: Request) -> Request:
-        """Return a request with this cluster's resource version in place of the original's."""
-        if request.options.preconditions:
-            request = request.replace(options=msgspec.structs.replace(request.options, preconditions=None))
-        body, path = request.body, ("metadata", "resourceVersion")
-        if isinstance(body, list):
-            # A JSON patch needs no version.
-            kept = [one for one in body if value_at(one, ("path",)) != "/metadata/resourceVersion"]
-            return request.replace(body=kept)
-        if not value_at(body, path) or request.verb not in ("update", "patch"):
-            return request
-        found = self._gate.read(request.replace(verb="get", subresource="", body=None, options=Options()))
-        if not found.is_success:
-            return request
-        return request.replace(body=with_value(body, path, found.body.metadata.resourceVersion))
 
     def _other_input(self, past: PastInput, data: dict[str, object]) -> None:
         if past.entry.kind == "stream" and data.get("session") in self._sessions:

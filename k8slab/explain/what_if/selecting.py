@@ -1,6 +1,6 @@
-"""kubectl commands that choose their own objects, such as `drain` and `delete --all`, which a what-if runs again.
+"""kubectl commands that choose or copy objects, such as `drain` and `rollout undo`, which a what-if runs again.
 
-Their recorded requests name the Pods of the original history, and the other history may have more or fewer.
+Their recorded requests have the Pods or the template of the original history, and the other history may have others.
 """
 
 from __future__ import annotations
@@ -22,6 +22,8 @@ if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
 
 _VERBS = ("delete", "label", "annotate")
+#: These commands copy fields from an object into their request. So does `create job --from`.
+_COPYING = ("expose", "rollout undo")
 _SELECTORS = ("all", "selector", "field-selector")
 #: These flags need the user's files or contexts, which a replay does not have.
 _EXTERNAL = ("filename", "kustomize", "kubeconfig", "context", "cluster", "user", "server", "token", "interactive")
@@ -37,7 +39,7 @@ class _Session(NamedTuple):
 
 
 def selecting_words(action: UserAction) -> list[str]:
-    """Return the arguments of an action that is one kubectl command which chooses its own objects, or []."""
+    """Return the arguments of an action that is one kubectl command which chooses or copies objects, or []."""
     command = action.command
     text = command.text.strip() if command else ""
     if not command or not text.startswith(("kubectl ", "k ")) or _SHELL_SYNTAX & set(text):
@@ -48,8 +50,9 @@ def selecting_words(action: UserAction) -> list[str]:
         return []
     parsed = preview(words)
     selects = parsed.verb == "drain" or (parsed.verb in _VERBS and any(map(parsed.given.get, _SELECTORS)))
+    copies = parsed.verb in _COPYING or (parsed.verb == "create job" and parsed.given.get("from"))
     has_other_user = any(one.entry is not None and "user" in one.entry.data for one in action.inputs)
-    return words if selects and not has_other_user and not any(map(parsed.given.get, _EXTERNAL)) else []
+    return words if (selects or copies) and not has_other_user and not any(map(parsed.given.get, _EXTERNAL)) else []
 
 
 class RepeatedCommand:
