@@ -90,7 +90,8 @@ def estimated_minutes(name):
     """Estimate a lesson's length without its folded parts. The rates are assumptions, not measurements of learners.
 
     Reading takes a minute for 150 words, and a code cell a quarter. A short task adds one minute, or three for a
-    whole manifest, a question half a minute, and the challenge four.
+    whole manifest, a question half a minute, and the challenge four. A question's scene adds another half, and
+    trying a what-if's value counts as a code cell.
     """
     shown = release_notebook(load(COURSE.entry(name).path))["cells"]
     text = re.sub(r"<details>.*?</details>", "", "\n".join(map(source, shown)), flags=re.S)
@@ -99,10 +100,11 @@ def estimated_minutes(name):
         len(re.findall(r"\S*\w\S*", text)),
         len(re.findall(r"lesson\.(?:predict|recall|what_next|what_if)\(", text)),
     )
+    scenes, tries = len(re.findall(r"lesson\.what_(?:next|if)\(", text)), text.count("lesson.what_if(")
     tasks = sum(bool(task_of(cell)) for cell in code) + 2 * actions(name)[MANIFEST]
     # A task's given lines are read together with it.
     code = [cell for cell in code if not cell["id"].startswith("given-")]
-    return words / 150 + len(code) / 4 + tasks + questions / 2 + 4
+    return words / 150 + (len(code) + tries) / 4 + tasks + (questions + scenes) / 2 + 4
 
 
 def has_useful_hint(task, cell):
