@@ -11,7 +11,7 @@ task-events:
 never-starts:
 - says: It never finishes starting
   output: slow +\S+ +\S+ +[3-9]
-- says: after 40 to 45 seconds
+- says: so this one is killed
   probe: the_slow_container_is_killed_after_its_grace_period
 - says: By default, a probe runs every 10 seconds
   probe: probe_defaults

@@ -16,6 +16,11 @@ def the_four_mistakes_give_their_errors(lab):
         assert error in lab.kubectl("create -f -", stdin=cells[f"task-{name}"], echo=False).stderr
 
 
+def kinds_have_their_api_versions(lab):
+    versions = {row.split()[-1]: row.split()[-3] for row in kubectl(lab, "api-resources").splitlines()}
+    assert [versions[kind] for kind in ("Pod", "Service", "Deployment")] == ["v1", "v1", "apps/v1"]
+
+
 def the_map_shows_both_pods(lab):
     text = lab.map().text
     assert "Pod/page" in text

@@ -1,9 +1,6 @@
-api-resources:
-- says: Pods and Services are in `v1`
-  output: (pods +po|services +svc) +v1
-  times: 2
-- says: Deployments in `apps/v1`
-  output: deployments +deploy +apps/v1
+web:
+- says: Pods and Services are in `v1`, Deployments in `apps/v1`
+  probe: kinds_have_their_api_versions
 task-read-back:
 - says: such as `strategy`
   output: '(?m)^  strategy:'

@@ -35,12 +35,10 @@ challenge-setup:
 - says: The Pods of `shop` are `Pending`
   output: shop-\S+ +0/1 +Pending
   times: 4
-- says: Their events say why
-  output: '(?m)^0/3 nodes are available: 1 node\(s\) were unschedulable, 2 node\(s\) had untolerated taint\(s\)$'
 task-why-pending:
 - says: Taints and your cordon rule out three nodes
   output: 1 node\(s\) were unschedulable, 2 node\(s\) had untolerated taint
-- says: have reserved all of its 8 CPUs
+- says: has reserved all 8 CPUs
   output: 1 Insufficient cpu
 task-no-requests:
 - says: It runs on `worker-1`, which is fully reserved

@@ -2,14 +2,12 @@ task-db:
 - says: The `IP` column
   output: db +1/1 +Running .* 10\.244\.
 task-logs:
-- says: The shop saves an order
+- says: The shop saves its orders
   output: order saved
 restart:
 - says: No, the orders are lost
   output: ORDER LOST
   times: 3
-- says: such as `10.244.3.x` on `worker-3`
-  probe: worker_3_has_its_own_range
 scale:
 - says: three IP addresses
   output: shop-\d +1/1 +Running

@@ -15,7 +15,7 @@ trigger:
 diagnose:
 - says: The kubelet stopped it each time
   output: livenessProbe
-- says: as the diagnosis has tested on a fork
+- says: That ends the outage, but would miss
   output: (?s)Fix \(works, with side effects.*tcpSocket.*may no longer notice a failure
 task-replicas:
 - says: Five replicas survive the loss of one Pod

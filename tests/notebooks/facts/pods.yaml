@@ -16,6 +16,8 @@ task-localhost:
   output: ' UTC 20'
 - says: each container has its own files
   probe: containers_have_their_own_files
+- says: can be restarted alone
+  probe: one_container_restarts_alone
 clash-log:
 - says: One runs, and the other keeps crashing
   output: (?s)clash +1/2 .*Address already in use
@@ -26,11 +28,6 @@ one-container:
 task-two-pods:
 - says: The connection is refused
   output: Connection refused
-restart-one:
-- says: only `web` was restarted
-  output: site +2/2 +Running +1
-- says: The Pod kept its IP address and its volume
-  probe: one_container_restarts_alone
 report-status:
 - says: It keeps running, because `helper` has not exited
   output: (?s)report +Running +0/1.*1/2

@@ -57,9 +57,6 @@ challenge-setup:
 browser:
 - says: The page shows version 1.0
   output: (?i)version 1\.0
-green-page:
-- says: now shows version 2.1
-  output: (?i)version 2\.1
 green-gone:
 - says: They fail, until you restore green or change the selector
   output: (?s)shop +4/4.*100 requests, 100 lost

@@ -43,7 +43,7 @@ scale-down:
 - says: all eight are still there
   output: shop +Deployment/shop +cpu. 0%/50% +3 +10 +8
   once: true
-- says: a long one protects you when the load comes in bursts
+- says: A long window protects you when the load comes in bursts
   probe: the_default_window_covers_the_next_burst
 task-window:
 - says: already back at three replicas

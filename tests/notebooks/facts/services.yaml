@@ -4,7 +4,7 @@ rules:
 - says: one rule for each ready Pod
   output: default/web\S* ->
   times: 3
-- says: a probability of one third
+- says: one third of the connections
   output: (?s)probability 0\.333.*probability 0\.5
 remove:
 - says: all its Pods are removed
@@ -15,9 +15,9 @@ task-still-works:
 stale:
 - says: The endpoints are correct, but the request times out
   output: '(?s)Endpoints: +10\.244.*timed out'
-old-rules:
+task-trace:
 - says: the node's rules still point to the old ones
-  output: are out of date
+  probe: the_rules_are_out_of_date
 task-restore:
 - says: Bring kube-proxy back
   output: Welcome to nginx
@@ -34,9 +34,6 @@ task-outside:
 task-private:
 - says: has no node port
   output: public +ClusterIP .* 80/TCP
-browser:
-- says: gets the page
-  output: (?s)web-.*Welcome to nginx
 path:
 - says: happens on the client's own node
   output: node/worker-1 +rewrite

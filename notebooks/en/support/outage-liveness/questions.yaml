@@ -7,7 +7,7 @@ one-pod:
     why: While the new Pod starts, the three old Pods get all the requests, so they are overloaded first.
   - text: Every Pod has restarted, and requests are lost again and again
     right: true
-    why: Busy Pods fail their liveness probes, and each restart overloads the others. The chart turns green when Pods come back, but only until their probes fail again.
+    why: Busy Pods fail their liveness probes, and each restart overloads the others. Requests succeed when Pods come back, but only until their probes fail again.
   review:
     ask: Four replicas run at 85% of their capacity. Their liveness probe requests the home page, with a timeout of 1 second. You delete one Pod. What do you find 90 seconds later?
     setup: lab = lesson.lab()
