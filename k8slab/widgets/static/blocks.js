@@ -6,7 +6,7 @@ import { _ } from "../../../frontend/src/i18n";
 import { CORDONED, READY } from "./replica.js";
 import { DENSITY, M } from "./layout.js";
 
-export const blockColour = ({ name, colours }) => (name === "Running" ? colours.fill : colours.line);
+export const blockColour = ({ colours }) => (colours.on === "on-light" ? colours.line : colours.fill);
 
 export class Blocks {
   constructor(painter) {
