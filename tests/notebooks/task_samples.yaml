@@ -415,7 +415,10 @@ node-failure:
     right: [kubectl describe po/db-0]
     wrong: [[kubectl describe pods -l app=web, did not read]]
   recover:
-    wrong: [[kubectl delete node worker-1 worker-2, three workers]]
+    wrong:
+    - [kubectl delete node worker-1 worker-2, three workers]
+    # This command writes nothing, and names no node.
+    - [kubectl uncordon -l test=failure, still there]
   out-of-service:
     right:
     - {"-l test=failure": "worker-1"}

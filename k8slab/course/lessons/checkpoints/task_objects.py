@@ -97,7 +97,7 @@ class TaskObjects:
         if has_effect or not command_lines.has_subcommand(action.text) or command == "kubectl exec":
             return False
         # A change that fails or is not needed writes nothing, so its words and reads tell what it was about.
-        return is_named or any(self._has(_target(one), objects) for one in _requests(action.requests) if one.name)
+        return is_named or any(self._has(one, objects) for one in _returned(action.requests))
 
     def _is_asked_for(self, command: str) -> bool:
         """Return whether the answer has this command. A task that reads with another tool than kubectl is about it."""
