@@ -68,7 +68,8 @@ export function folded(shapes: Shape[], before: Cut[], after: Cut[], share: numb
 function strip({ top, boxes }: Cut, y: number, opacity: number): Shape[] {
   if (!boxes.length) return [];
   const [{ x, width }] = boxes;
-  const [key, text] = [`${FOLD_KEY}${top}/`, `▸ ${_("Show {number} more", { number: boxes.length })}`];
+  const label = _("Show {number} more", { number: boxes.length });
+  const [key, text] = [`${FOLD_KEY}${top}/`, `▸ ${label}`];
   return [
     { ...DEFAULTS, key: `${key}strip`, x, y, width, height: STRIP, fill: "card", stroke: "line", radius: 10, opacity },
     { ...DEFAULTS, key: `${key}text`, kind: "text", x: x + 11, y: y + 3, text, fill: "accent", opacity },
