@@ -1,5 +1,7 @@
 """A task whose blank is part of a sentence, such as "Power off ___", is answered with a word or on the board."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -36,6 +38,13 @@ def test_a_learner_types_only_the_name_of_a_node(open_lesson):
     cell, keyboard = learner.cell("task-outage"), learner.page.keyboard
     editor = cell.locator(".cm-content")
     expect(editor).to_contain_text("Power off")
+    keyboard.type("nowhere")
+    learner.press("Run")
+    expect(cell.get_by_text(re.compile("error.*nowhere", re.I))).to_be_visible()
+    learner.look("error")
+
+    editor.click()
+    keyboard.press("Control+a")
     keyboard.type("worker-1")
     learner.press("Run")
     expect(cell).to_contain_text("Only control-plane-1 must lose power")
