@@ -35,7 +35,7 @@ class DockBar:
         self._activity: object = None
         self._due: float | None = None
         self._offered: object = None
-        self._progress = ""
+        self._progress = self._changes = ""
         #: The latest message with each task's answer, and the pages that have asked for what they missed.
         self._answers: dict[str, dict[str, Any]] = {}
         self._reconnected: list[tuple[dict[str, Any], Send]] = []
@@ -109,8 +109,10 @@ class DockBar:
             self._due = None
             self._after_activity()
         kept = [summary(one.changes) for one in workspace.experiments]
-        changes = summary(workspace.changes())
-        state = {"place": runner.place, "changes": changes, "progress": self._progress, "kept": kept}
+        # Only the check tells an attempt from an experiment, so the bar names no new changes before it.
+        if self._due is None or not actions:
+            self._changes = summary(workspace.changes())
+        state = {"place": runner.place, "changes": self._changes, "progress": self._progress, "kept": kept}
         if state != self._sent:
             self._sent = state
             self._dock._send({"lesson": {"state": state}})

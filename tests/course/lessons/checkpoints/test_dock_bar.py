@@ -42,3 +42,18 @@ def test_the_learner_is_told_once_what_is_not_stored(page, bar, monkeypatch):
     warning = call.args[0]
     assert "/root/a.gz" in warning and "/root/large" in warning and "small" not in warning
     assert "into the challenge's cell" in warning and warning in page.run("check")
+
+
+def test_an_attempt_is_not_called_an_experiment_while_its_check_is_due(page, bar, monkeypatch):
+    def shown():
+        bar.refresh()
+        state = bar._dock._send.call_args.args[0]["lesson"]["state"]
+        return state["changes"], state["progress"]
+
+    monkeypatch.setattr(dock_bar, "QUIET", 1)
+    monkeypatch.setattr(dock_bar, "monotonic", lambda: 0)
+    page.type(CREATE)
+    assert shown() == ("", "")
+    monkeypatch.setattr(dock_bar, "monotonic", lambda: 1)
+    changes, progress = shown()
+    assert changes and progress.startswith("The task is not solved yet")
