@@ -70,11 +70,15 @@ class Marks:
     def all(self) -> list[Mark]:
         """Return the marks in time order."""
         self.read_changes()
-        inputs = [input_mark(one) for one in in_order(islice(newest_marked(self._lab.cluster), MOST))]
-        # The inputs of an incident or an exam include the cause, which a label or a tooltip would show.
-        unnamed = [Mark(mark.time, "command", _("a command or a fault"), "") for mark in inputs]
-        inputs = self._lab._help.advice(inputs, unnamed)
+        inputs = map(self._mark_of, in_order(islice(newest_marked(self._lab.cluster), MOST)))
         return sorted([*inputs, *self._events, *outage_marks(self._lab)[-MOST:]], key=lambda mark: mark.time)
+
+    def _mark_of(self, one: Input) -> Mark:
+        """Return an input's mark. It has no name if the input may be the cause that the learner must find."""
+        is_prepared_fault = is_fault(one) and 0 <= one.position < self._lab._prepared_entries
+        if is_prepared_fault or not self._lab._help.shows_causes:
+            return Mark(one.time, "command", _("a command or a fault"), "")
+        return input_mark(one)
 
 
 def outage_marks(lab: Any, count: int | None = None) -> list[Mark]:

@@ -5,6 +5,7 @@ import pytest
 from k8slab import K8sLabError, Lab
 from k8slab.base.i18n import using
 from k8slab.base.sim.clock import SECOND
+from k8slab.course.checks.prepared import prepare
 from k8slab.engine.cluster.faults.fault_table import VERBS
 from k8slab.engine.cluster.faults.wording import fault_label
 from k8slab.explain.views.charts.marks import marks_of
@@ -12,6 +13,16 @@ from k8slab.widgets.feed import Feed
 from k8slab.widgets.marks import Marks
 from k8slab.widgets.protocol import POWERED_OFF
 from tests.widgets.decode import Replica
+
+SCENARIO = """
+from k8slab import Lab
+
+def scenario(seed):
+    lab = Lab(workers=1, seed=seed)
+    lab.kubectl("create namespace shop", echo=False)
+    lab.faults.pause("job-controller")
+    return lab
+"""
 
 
 def node_failure():
@@ -46,6 +57,13 @@ def test_marks_name_the_changes_and_the_reactions(labs):
     assert list(fork) == [*shared, "power on worker-2", "worker-2 Ready"]
     # Pods tolerate an unreachable node for 300 seconds by default.
     assert original["Pod evicted"] - original["worker-2 NotReady"] == pytest.approx(300, abs=6)
+
+
+def test_a_fault_that_the_learner_must_find_is_not_named():
+    lab = prepare(SCENARIO, 1)
+    assert list(labels(lab)) == ["create shop"]
+    lab.faults.resume("job-controller")
+    assert list(labels(lab)) == list(labels(lab.fork())) == ["create shop", "resume job-controller"]
 
 
 def test_commands_and_faults_are_labelled_in_chinese(labs):

@@ -70,6 +70,7 @@ def prepare(scenario: str, seed: int) -> Lab:
         lab = make(scenario, seed)
         if booted.FORESEEING:
             booted.remember(order, lab)
+    lab._prepared_entries = len(lab.cluster.journal)
     if diagnosis_is_hint(scenario):
         lab._help = lab._help.counted()
     return lab

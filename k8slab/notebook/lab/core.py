@@ -65,6 +65,8 @@ class Core(LearnersCode):
     """Whether the requests of curl and other clients on a node are journalled. A task would count them as changes."""
     _has_cells = True
     """Whether the user can run Python. In the sandbox they cannot, so messages and views name no Python calls."""
+    _prepared_entries = 0
+    """The number of journal entries that the scenario of an exercise or a challenge has made."""
     _cell_writer: CellWriter | None = None
     _observers: Observers | None = None
     _lesson: Any = None
