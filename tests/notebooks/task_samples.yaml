@@ -419,6 +419,10 @@ node-failure:
     - [kubectl delete node worker-1 worker-2, three workers]
     # This command writes nothing, and names no node.
     - [kubectl uncordon -l test=failure, still there]
+    - [{"service-": "service:NoSchedule-"}, with that effect]
+  long-partition:
+    right: [{10m: 6m}]
+    wrong: [[{10m: 350s}, Your sum is right]]
   out-of-service:
     right:
     - {"-l test=failure": "worker-1"}

@@ -47,7 +47,7 @@ resume:
     causes:
     - cell: source
       lacks: replicaset-controller
-      hint: Write the full name of the controller that was paused.
+      hint: Copy the name from the cell that paused the controller, with its hyphen.
     wrong:
       replicaset-controller: deployment-controller
 

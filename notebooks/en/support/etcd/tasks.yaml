@@ -29,6 +29,9 @@ then:
     - cell: source
       has: '["'']before'
       hint: Write `before` without quotes.
+    - cell: source
+      lacks: '=\s*(before|\d+)\s*\)'
+      hint: Write only that name, or a number.
     wrong:
       =before: =1
 

@@ -118,6 +118,9 @@ recover:
     - cell: source
       lacks: out-of-service\S*-(\s|$)
       hint: Repeat `kubectl taint` with a minus sign after the key.
+    - cell: source
+      has: :\w+-(\s|$)
+      hint: With an effect, the command removes only the taint with that effect. Leave it out to remove all with this key.
     wrong:
       service-: service
   - run: kubectl get nodes | grep -cE "^worker\S+ +Ready "
@@ -145,6 +148,10 @@ long-partition:
   checks:
   - python: any(pod.spec.nodeName == "worker-3" and pod.metadata.deletionTimestamp for pod in what_if.list("pods"))
     hint: On the fork, the `web` Pod on `worker-3` is not `Terminating`. The link must stay cut for longer than both waiting periods together.
+    causes:
+    - cell: source
+      has: '"(35\d(\.\d+)?s?|5m5\ds)"'
+      hint: Your sum is right, but the node lifecycle controller looks at the nodes only every 5 seconds. Wait a little longer.
     wrong:
       '"10m"': '"10s"'
   - python: what_if.cluster.kubelets["worker-3"].powered
