@@ -2,7 +2,7 @@
 
 import type { RenderProps } from "@anywidget/types";
 import { keepCell, passOn, takePlace } from "../../../k8slab/widgets/static/host.js";
-import { announce, displayedText, liveRegion } from "../announce";
+import { announce, displayedLines, liveRegion } from "../announce";
 import { keepingFocus } from "../keep-focus";
 import { reconnecting } from "../reconnect";
 
@@ -49,7 +49,7 @@ function render({ model, el }: RenderProps<State>): () => void {
     const progress = el.querySelector("progress");
     const headline = el.querySelector<HTMLElement>(".k8s-title");
     if (progress && !wasRunning) announce(progress.ariaLabel ?? "");
-    else if (!progress && wasRunning && headline) announce(displayedText(headline));
+    else if (!progress && wasRunning && headline) announce(displayedLines(headline).join(" "));
   };
 
   const open = (event: Event) => {

@@ -1,7 +1,7 @@
 // The presenter: the slides of a scenario, their buttons and keys, and text that fits the screen.
 
 import type { AnyModel } from "@anywidget/types";
-import { announce, displayedText, ownRegion, sentences } from "../announce";
+import { announce, displayedLines, ownRegion, sentences } from "../announce";
 import { addStyle } from "../bundles";
 import { _, pgettext } from "../i18n";
 import { turnWalkthrough } from "../scene/turn";
@@ -209,7 +209,7 @@ class Slides {
   private announceSlide({ number, last }: Page, text: HTMLElement, offered: string[]): void {
     const position = _("{number} of {total}", { number, total: last });
     const lettered = offered.map((choice, index) => `${letterOf(index + 1)}: ${choice.replaceAll("`", "")}`);
-    const spoken = sentences(position, ...displayedText(text).split("\n"), ...lettered);
+    const spoken = sentences(position, ...displayedLines(text), ...lettered);
     if (spoken !== this.spoken && this.stage?.matches(":focus-within")) announce(spoken, this.region);
     this.spoken = spoken;
   }

@@ -2,7 +2,7 @@
 
 import { clockText } from "../../../k8slab/widgets/static/timeline.js";
 import { _ } from "../i18n";
-import { button, element } from "./dom";
+import { button, element, setText } from "./dom";
 import type { ClockState, ViewMessage } from "./protocol";
 
 export class Clock {
@@ -25,9 +25,9 @@ export class Clock {
 
   show({ time, playing, held }: ClockState): void {
     this.playing = playing;
-    this.time.textContent = clockText(time).replace(/\.\d/, "");
+    setText(this.time, clockText(time).replace(/\.\d/, ""));
     this.node.dataset.state = playing ? "running" : held ? "paused" : "idle";
-    this.toggle.textContent = playing ? _("Pause") : held ? _("Resume") : _("Play");
+    setText(this.toggle, playing ? _("Pause") : held ? _("Resume") : _("Play"));
     if (playing) this.toggle.title = _("Pause lab time");
     else this.toggle.title = held ? _("Lab time is paused") : _("Lab time starts when you type in the terminal");
   }

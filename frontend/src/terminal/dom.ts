@@ -21,3 +21,8 @@ export function button(text: string, onClick: () => unknown, attributes: Record<
 export function containsFocus(node: Node): boolean {
   return node.contains((node.getRootNode() as Document | ShadowRoot).activeElement ?? null);
 }
+
+/** Set a node's text only if it differs, because a screen reader gets an event for each change. */
+export function setText(node: HTMLElement, text: string): void {
+  if (node.textContent !== text) node.textContent = text;
+}

@@ -1,6 +1,6 @@
 // The terminal's switch for screen readers. The browser remembers it for all terminals.
 
-import { announce, ownRegion } from "../announce";
+import { announce, ownRegion, sentences } from "../announce";
 import { _ } from "../i18n";
 import { button } from "./dom";
 
@@ -19,15 +19,18 @@ function withStorage<T>(use: (storage: Storage) => T): T | undefined {
 
 /** Announce only the new text of xterm.js's live region. It grows until the next key, and Orca would repeat all of it. */
 export function announceNewOutput(terminal: HTMLElement | undefined): void {
-  const growing = terminal?.querySelector('.live-region[aria-live="assertive"]');
+  const growing = terminal?.querySelector<HTMLElement>(".live-region[aria-live]");
   if (!growing) return;
-  growing.ariaLive = "off";
+  // Orca would drop an announcement as a duplicate of this region's text, even with `aria-live="off"`.
+  growing.removeAttribute("aria-live");
+  growing.hidden = true;
   const region = ownRegion();
   growing.after(region);
   let spoken = "";
   new MutationObserver(() => {
     const text = growing.textContent ?? "";
-    announce(text.startsWith(spoken) ? text.slice(spoken.length) : text, region);
+    const lines = (text.startsWith(spoken) ? text.slice(spoken.length) : text).split("\n");
+    announce(`${sentences(...lines.slice(0, -1))} ${lines.at(-1)}`, region);
     spoken = text;
   }).observe(growing, { childList: true });
 }

@@ -10,6 +10,7 @@ import { announceNewOutput } from "./screen-reader";
 /** Tab completes a command, so the terminal must name the key that moves the focus instead. */
 export const LEAVING = N_("Press Shift+Tab to leave the terminal.");
 const UNREADABLE = N_("To hear the output, press Shift+Tab and turn on the switch Screen reader.");
+const TOO_LONG = N_("Only the first 20 lines are read aloud. For the others, press Shift+Tab and read on from there.");
 const SCROLLBACK_LINES = 5000;
 /** A hidden browser tab parses output slowly, so only this many characters may wait for it. */
 const MAX_BACKLOG = 500_000;
@@ -126,6 +127,7 @@ export class Screen {
   }
 
   private prepareForScreenReader(): void {
+    Terminal.strings.tooMuchOutput = _(TOO_LONG);
     announceNewOutput(this.terminal.element);
     const { textarea, options } = this.terminal;
     textarea?.setAttribute("aria-description", _(options.screenReaderMode ? LEAVING : UNREADABLE));
@@ -147,7 +149,12 @@ export class Screen {
   private plan(): boolean {
     const { wanted, drawn, backlog } = this;
     this.backlog = "";
-    if (backlog || (drawn && !wanted)) this.steps.push(() => this.erase() + backlog);
+    const shown = drawn && !drawn.line.after ? drawn.line.prompt + drawn.line.before : "";
+    // An entered line stays as it is, because a screen reader would speak it again if it were redrawn.
+    if (shown && backlog.startsWith(shown)) {
+      this.drawn = null;
+      this.steps.push(() => backlog.slice(shown.length));
+    } else if (backlog || (drawn && !wanted)) this.steps.push(() => this.erase() + backlog);
     else if (!wanted || (this.isAlternate && !wanted.prompt)) return false;
     else if (!drawn) this.draw(wanted);
     else if (JSON.stringify(wanted) === JSON.stringify(drawn.line)) return false;

@@ -147,6 +147,6 @@ def _rate(rate: float | None, recent: list[float]) -> str:
     bars = "".join(f'<i class="{"is-good" if one >= 1 else "is-bad"}" style="height:{one:.0%}"></i>' for one in recent)
     return (
         f'<div class="k8slab-rate {"is-good" if rate == 1 else "is-bad"}">'
-        f"<b>{'–' if rate is None else f'{int(rate * 100)} %'}</b>"
+        f"<b>{'–' if rate is None else f'{int(rate * 100)} %'}</b> "
         f'<span>{escape(_("of requests succeed"))}</span><div aria-hidden="true">{bars}</div></div>'
     )

@@ -1,6 +1,6 @@
 // A question with choices. A click chooses; the choice can change until the answer is shown.
 
-import { announce, liveRegion } from "../../../frontend/src/announce";
+import { announce, liveRegion, spokenText } from "../../../frontend/src/announce";
 import { _ } from "../../../frontend/src/i18n";
 import { keepCell, passOn, takePlace } from "./host.js";
 
@@ -83,6 +83,7 @@ function render({ model, el }) {
       before.replaceWith(status);
     } else el.replaceChildren(head, list, status);
     drawn = asked;
+    if (model.get("right")) Object.assign(el, { role: "group", ariaLabel: _("Answer") });
     if (before && model.get("action") && before.textContent !== status.textContent) announce(model.get("status"));
     takePlace(el, model.get("kept"));
     if (focused) (radios()[place] ?? el.querySelector("input:checked:enabled") ?? el).focus({ preventScroll: true });
@@ -103,7 +104,7 @@ function render({ model, el }) {
     if (!model.get("right")) return;
     draw();
     const rows = [...el.querySelectorAll(".choice.chosen, .choice.right")];
-    announce(rows.map((row) => `${row.dataset.verdict}: ${row.innerText}`).join(" "));
+    announce(rows.map((row) => `${row.dataset.verdict}: ${spokenText(row)}`).join(" "));
   }
 
   liveRegion();

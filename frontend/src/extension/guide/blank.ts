@@ -18,6 +18,9 @@ function placeholderAt(source: string, start?: number, end?: number) {
   return all.find(({ from, to }) => from <= (start ?? from) && (end ?? to) <= to);
 }
 
+export const hasBlank = (editor: NonNullable<Cell["editor"]>): boolean =>
+  Boolean(placeholderAt(editor.model.sharedModel.getSource()));
+
 /** Select the first blank, or the one that touches an offset. Returns whether there is one. */
 export function selectBlank(editor: NonNullable<Cell["editor"]>, offset?: number): boolean {
   const found = placeholderAt(editor.model.sharedModel.getSource(), offset, offset);

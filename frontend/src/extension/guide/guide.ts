@@ -3,6 +3,8 @@
 import type { Cell, CodeCell } from "@jupyterlab/cells";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { KernelMessage } from "@jupyterlab/services";
+import { announceIfSlow } from "../../announce";
+import { _, N_ } from "../../i18n";
 import { restartNotice } from "../../restart-notice";
 import { WIDGET_MIME_TYPE } from "../dock/slot";
 import { outputsOf } from "../notebook/notebooks";
@@ -12,6 +14,16 @@ import { HAS_TASK_PANE } from "./stage-pane";
 import { hasNewEdits, kindOf, type Step, stepsOf, taskName } from "./steps";
 
 export type Action = "start" | "retry" | "run" | "hint" | "skip" | "continue";
+
+/** The buttons in their order on the screen, which does not depend on the main action. */
+export const ACTION_LABELS: Record<Action, string> = {
+  start: N_("Start"),
+  continue: N_("Continue"),
+  retry: N_("Reset and run"),
+  run: N_("Run"),
+  hint: N_("Hint"),
+  skip: N_("Skip"),
+};
 
 const isRunning = ({ model }: CodeCell) => model.executionState === "running";
 const hasRun = (cell: Cell) =>
@@ -153,7 +165,7 @@ export class Guide {
   private async working(work: () => Promise<void>): Promise<void> {
     this.isWorking = true;
     this.changed();
-    await work().finally(() => {
+    await announceIfSlow(work(), _("Running…")).finally(() => {
       this.isWorking = false;
       this.changed();
     });

@@ -4,31 +4,23 @@ import type { JupyterFrontEnd } from "@jupyterlab/application";
 import type { Cell, CodeCell } from "@jupyterlab/cells";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { ToolbarButton } from "@jupyterlab/ui-components";
-import { _, N_ } from "../../i18n";
+import { _ } from "../../i18n";
 import { onRestartNotice } from "../../restart-notice";
 import { prefersAll, setPrefersAll } from "../../show-all";
-import { button, containsFocus, element } from "../../terminal/dom";
+import { button, containsFocus, element, setText } from "../../terminal/dom";
 import { onShortcut, showShortcut } from "../notebook/shortcuts";
 import { answerFieldOf } from "./answer-field";
-import { selectBlank, selectClickedBlank } from "./blank";
-import { type Action, Guide } from "./guide";
+import { hasBlank, selectBlank, selectClickedBlank } from "./blank";
+import { ACTION_LABELS, type Action, Guide } from "./guide";
 import { LessonBar } from "./lesson-bar";
 import { activateLinkTargets } from "./links";
 import { PlainCells } from "./plain-cells";
 import { fromChoices, results, Scroller, whole } from "./scroller";
-import { announceResults, StepDescription } from "./spoken-step";
+import { keyHint, SpokenStep } from "./spoken-step";
 import { isEdited, kindOf } from "./steps";
 
-/** The buttons in their order on the screen, which does not depend on the main action. */
-const LABELS: Record<Action, string> = {
-  start: N_("Start"),
-  continue: N_("Continue"),
-  retry: N_("Reset and run"),
-  run: N_("Run"),
-  hint: N_("Hint"),
-  skip: N_("Skip"),
-};
 const [GUIDED, AHEAD, WITHOUT_CODE] = ["k8slab-guided", "k8slab-ahead", "k8slab-without-code"];
+const TOUCH = "(pointer: coarse)";
 
 export class GuidedView {
   private readonly scroller: Scroller;
@@ -37,7 +29,7 @@ export class GuidedView {
   private readonly cells: PlainCells;
   private readonly buttons = new Map<Action, HTMLButtonElement>();
   private readonly key = element("span", { class: "k8slab-guide-key" });
-  private readonly description = new StepDescription();
+  private readonly spoken: SpokenStep;
   private readonly note = element("span", {});
   private readonly count = element("span", { class: "k8slab-guide-count", role: "status" });
   private readonly controls = element("div", { class: "k8slab-guide", role: "group", "aria-label": _("Steps") });
@@ -62,9 +54,9 @@ export class GuidedView {
       panel,
       this.scroller,
       () => this.draw(),
-      () => this.goToStep(),
+      () => this.goToNewStep(),
     );
-    announceResults(content, this.guide);
+    this.spoken = new SpokenStep(content, this.guide, () => !this.showsAll);
     this.addControls();
     panel.toolbar.insertItem(0, "k8slab-guide", this.back);
     this.bar = new LessonBar(
@@ -120,14 +112,14 @@ export class GuidedView {
 
   private addControls(): void {
     const { content } = this.panel;
-    for (const [action, label] of Object.entries(LABELS) as [Action, string][])
+    for (const [action, label] of Object.entries(ACTION_LABELS) as [Action, string][])
       this.buttons.set(
         action,
         button(_(label), () => this.perform(action)),
       );
     const all = button(_("Show all"), () => this.choose(true), { class: "k8slab-guide-all" });
     showShortcut(this.controls, "task");
-    this.controls.append(...this.buttons.values(), this.key, this.note, this.count, all, this.description.node);
+    this.controls.append(...this.buttons.values(), this.key, this.note, this.count, all);
     // The notebook would move the focus to its active cell, and take Enter for itself.
     this.controls.dataset.lmSuppressShortcuts = "true";
     for (const type of ["mousedown", "focusin"])
@@ -169,8 +161,8 @@ export class GuidedView {
     }
     if (hadFocus && (document.activeElement as HTMLElement).hidden) this.focusStep();
     const total = guide.steps.length - 1;
-    setText(this.key, main ? _("Shift+Enter: {action}", { action: _(LABELS[main]) }) : "");
-    if (!this.showsAll) this.describeStep();
+    setText(this.key, main ? keyHint(main) : "");
+    if (!this.showsAll) this.spoken.update(this.control());
     setText(this.note, guide.hasOpenChallenge ? _("To finish this lesson, run a right answer to its challenge.") : "");
     const count = guide.index ? _("{number} of {count}", { number: guide.index, count: total }) : "";
     if (count !== this.count.textContent)
@@ -181,12 +173,15 @@ export class GuidedView {
     this.controls.style.setProperty("--k8slab-progress", `${(100 * guide.index) / (total || 1)}%`);
   }
 
-  private describeStep(): void {
-    const { step } = this.guide;
-    // The label beside the buttons changes as the page scrolls, and a screen reader would repeat the description.
-    const role = step.stop && kindOf(step.stop).role;
-    const run = _("Shift+Enter: {action}", { action: _(role === "setup" ? LABELS.start : LABELS.run) });
-    this.description.update(step, role === "question" ? _("Shift+Enter: go to the question") : role ? run : "");
+  /** Return the element that keeps the focus when the step appears. A screen reader gets the step's text with it. */
+  private control(): Element | undefined {
+    const { cells, stop } = this.guide.step;
+    // JupyterLab gives the focus to a notebook's first cell.
+    if (!stop || !this.guide.index) return cells[0]?.node;
+    if (!stop.editor || matchMedia(TOUCH).matches) return stop.node;
+    const field = answerFieldOf(stop);
+    if (field?.offsetParent) return field;
+    return (hasBlank(stop.editor) && stop.node.querySelector(".cm-content")) || stop.node;
   }
 
   /** Scroll to a question's answer when it appears, because the learner may have acted in the dock's scene. */
@@ -205,7 +200,6 @@ export class GuidedView {
 
   /** Show the current step from its start, and put the keyboard where the learner acts. */
   private goToStep(): void {
-    this.description.isHeard = false;
     this.draw();
     const { cells } = this.guide.step;
     if (!cells.length) return;
@@ -214,8 +208,14 @@ export class GuidedView {
     this.scroller.hold(() => whole(cells));
   }
 
-  /** Take the keyboard back from the terminal or the board. */
+  private goToNewStep(): void {
+    this.spoken.isHeard = false;
+    this.goToStep();
+  }
+
+  /** Take the keyboard back from the terminal, the board or an earlier cell. */
   private returnToStep(): void {
+    this.spoken.repeat();
     const { cells, stop } = this.guide.step;
     (stop ?? cells[0])?.node.focus({ preventScroll: true });
     this.goToStep();
@@ -224,7 +224,7 @@ export class GuidedView {
   /** Select a task's blank, so that typing replaces it. On a touch screen, the keyboard would cover the text. */
   private focusBlank(): void {
     const { stop } = this.guide.step;
-    if (!stop?.editor || matchMedia("(pointer: coarse)").matches) return;
+    if (!stop?.editor || matchMedia(TOUCH).matches) return;
     const field = answerFieldOf(stop);
     // `focusStep` gives the cell itself the keyboard as soon as the cell is ready.
     if (field?.offsetParent) void stop.ready.then(() => field.focus({ preventScroll: true }));
@@ -268,12 +268,14 @@ export class GuidedView {
     if (this.guide.isBusy || !this.actions().includes(action)) return this.draw();
     // The answer to a prediction may be below a tall result.
     const answer = action === "continue" && this.guide.step.after.findLast(({ model }) => model.outputs.length);
-    if (unseen) this.scroller.pageTo(unseen);
-    else if (answer && this.scroller.isBelow(answer)) this.scroller.pageTo(answer);
-    else {
+    const below = unseen ?? (answer && this.scroller.isBelow(answer) ? answer : undefined);
+    if (below) {
+      this.scroller.pageTo(below);
+      this.spoken.say(_("Scrolled down."));
+    } else {
       this.seen = this.guide.step.stop;
-      this.description.isHeard = true;
-      this.describeStep();
+      this.spoken.isHeard = true;
+      this.spoken.update(undefined);
       this.focusStep();
       await this.guide.perform(action);
     }
@@ -299,7 +301,7 @@ export class GuidedView {
     event.stopPropagation();
     const action = this.mainAction();
     if (this.guide.isLost) this.panel.node.querySelector<HTMLElement>(".k8slab-restore .is-primary")?.click();
-    else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.goToStep();
+    else if (!cells.includes(cell) && !cell.hasClass(AHEAD)) this.returnToStep();
     else if (!action) stop?.node.querySelector<HTMLElement>("input[type=radio]")?.focus();
     else if (!event.repeat) void this.perform(action);
   }
@@ -362,12 +364,7 @@ export class GuidedView {
 
   private onRestore(): void {
     this.draw();
-    if (!this.showsAll && !this.guide.isLost && this.wasLost) this.goToStep();
+    if (!this.showsAll && !this.guide.isLost && this.wasLost) this.goToNewStep();
     this.wasLost = this.guide.isLost;
   }
-}
-
-/** Set a node's text only if it differs, because a screen reader announces each change. */
-function setText(node: HTMLElement, text: string): void {
-  if (node.textContent !== text) node.textContent = text;
 }

@@ -1,5 +1,6 @@
 // The shortcuts that move the focus to the task, the terminal and the board.
 
+import { sentences } from "../../announce";
 import { _ } from "../../i18n";
 
 export type Area = "task" | "terminal" | "board";
@@ -16,13 +17,19 @@ export function areaOf({ code, ctrlKey, shiftKey, altKey, metaKey }: KeyboardEve
   return (Object.keys(DIGITS) as Area[]).find((area) => code === `Digit${DIGITS[area]}`);
 }
 
+/** Return the sentence that names an area's shortcut. */
+export function shortcutHint(area: Area): string {
+  const keys = `Ctrl+Shift+${DIGITS[area]}`;
+  if (area === "task") return _("Go to the task: {keys}", { keys });
+  return area === "terminal" ? _("Go to the terminal: {keys}", { keys }) : _("Go to the board: {keys}", { keys });
+}
+
+export const allShortcutHints = (): string => sentences(...(Object.keys(DIGITS) as Area[]).map(shortcutHint));
+
 /** Name an area's shortcut in an element's tooltip, and for screen readers. */
 export function showShortcut(node: HTMLElement, area: Area): void {
-  const keys = `Ctrl+Shift+${DIGITS[area]}`;
-  node.setAttribute("aria-keyshortcuts", keys.replace("Ctrl", "Control"));
-  if (area === "task") node.title = _("Go to the task: {keys}", { keys });
-  else if (area === "terminal") node.title = _("Go to the terminal: {keys}", { keys });
-  else node.title = _("Go to the board: {keys}", { keys });
+  node.setAttribute("aria-keyshortcuts", `Control+Shift+${DIGITS[area]}`);
+  node.title = shortcutHint(area);
 }
 
 /** Let a layout answer the shortcuts before the dock does. `go` returns whether it has moved the focus. */

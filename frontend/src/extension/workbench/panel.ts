@@ -6,13 +6,14 @@ import type { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import type { Kernel } from "@jupyterlab/services";
 import { BoxPanel, type Widget } from "@lumino/widgets";
+import { announceWhenRendered, sentences, spokenText } from "../../announce";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { NotebookDock } from "../dock/notebook-dock";
 import { clearRecorded } from "../dock/recorded";
 import { hasVariable } from "../notebook/kernel-variables";
 import { courseMetadata } from "../notebook/notebooks";
-import { onShortcut } from "../notebook/shortcuts";
+import { allShortcutHints, onShortcut } from "../notebook/shortcuts";
 import { isTemporary } from "../site/temporary-storage";
 import { cellsToReplay, hiddenCells, type Part, partsOf, setSkipped } from "./cells";
 import type { ExerciseBar } from "./exercise-bar";
@@ -132,9 +133,23 @@ export class Workbench extends BoxPanel {
 
   /** Let lab time run and give the terminal the keyboard, after the set-up or a click in the panel of a practice. */
   private resume(): void {
-    if (this.panes.isTaskOnly) return;
+    if (this.panes.isTaskOnly) {
+      this.enterPage();
+      return;
+    }
     this.tellTerminal("k8slab-use");
-    this.tellTerminal("k8slab-focus");
+    // A button that was pressed with a key keeps the focus, because a new focus would interrupt the spoken verdict.
+    if (!this.task.node.querySelector(":focus-visible")) this.tellTerminal("k8slab-focus");
+  }
+
+  /** Give the focus to a page without a terminal, such as the post-mortem, if the button that opened it is gone. */
+  private enterPage(): void {
+    if (document.activeElement !== document.body || !this.isVisible) return;
+    const { node } = this.task;
+    node.focus({ preventScroll: true });
+    announceWhenRendered(node, () =>
+      sentences(...[...node.querySelectorAll("h1, h2, h3")].slice(0, 1).map(spokenText)),
+    );
   }
 
   private async setUp(needsLab: boolean): Promise<void> {
@@ -154,6 +169,9 @@ export class Workbench extends BoxPanel {
     this.status.textContent = hasFailed ? _("The set-up failed. Press Show notebook to see the error.") : "";
     this.task.enabled = this.isSetUp = !hasFailed;
     this.afterStart();
+    // The focus goes to the terminal, so a screen reader would not mention the task.
+    if (!hasFailed && this.isVisible && !this.panes.isTaskOnly)
+      announceWhenRendered(this.node, () => sentences(_("The cluster is ready."), allShortcutHints()));
   }
 
   private setInert(isInert: boolean): void {

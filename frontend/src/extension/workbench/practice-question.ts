@@ -1,5 +1,6 @@
 // The multiple-choice question with which an incident ends (`k8slab/course/incidents/question.py`).
 
+import { announce } from "../../announce";
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
 
@@ -17,7 +18,7 @@ export function questionForm({ text, choices }: Question, answer: (number: numbe
   const name = `k8slab-cause-${++groups}`;
   const radios = choices.map(() => element("input", { type: "radio", name }));
   const labels = choices.map((choice, index) => element("label", {}, radios[index], element("span", {}, choice)));
-  const problem = element("span", { role: "alert" });
+  const problem = element("span");
   const submit = element("button", { type: "submit", class: "is-primary" }, _("Submit answer"));
   const form = element(
     "form",
@@ -29,8 +30,9 @@ export function questionForm({ text, choices }: Question, answer: (number: numbe
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const chosen = radios.findIndex((radio) => radio.checked);
-    if (chosen < 0) problem.textContent = _("Choose an answer first.");
-    else answer(chosen + 1);
+    if (chosen >= 0) return answer(chosen + 1);
+    problem.textContent = _("Choose an answer first.");
+    announce(problem.textContent);
   });
   return form;
 }

@@ -3,7 +3,7 @@
 import { Dialog, showDialog } from "@jupyterlab/apputils";
 import type { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
-import { announce, displayedText, liveRegion } from "../../announce";
+import { announceWhenRendered, liveRegion, spokenText } from "../../announce";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import type { Connection } from "../dock/connection";
@@ -66,6 +66,8 @@ export class PracticeView extends Widget {
   private readonly content = element("div");
   private isBusy = false;
   private lastVerb = "";
+  /** Whether a block has been announced since the last action. */
+  private hasAnswered = false;
 
   constructor(
     private readonly panel: NotebookPanel,
@@ -99,13 +101,13 @@ export class PracticeView extends Widget {
       const key = JSON.stringify({ ...block, timer: typeof block.timer });
       const old = this.drawn[index];
       if (old?.key === key) return;
-      const node = this.nodeOf(block);
+      const [node, before] = [this.nodeOf(block), old ? spokenText(old.node) : ""];
       const focused = [...(old?.node.querySelectorAll("button") ?? [])].indexOf(document.activeElement as never);
       if (old) old.node.replaceWith(node);
       else this.content.append(node);
       node.querySelectorAll("button")[focused]?.focus();
       this.drawn[index] = { key, node };
-      if (block.reveal && old) setTimeout(() => announce(displayedText(node)), 100);
+      if (block.reveal && old) this.announceBlock(node, before);
       if (block.top) this.parent?.node.scrollTo(0, 0);
       // Markdown is rendered a moment later.
       else if (block.reveal && old && (block.html || block.markdown)) {
@@ -113,6 +115,15 @@ export class PracticeView extends Widget {
       }
     });
     this.tick();
+  }
+
+  /** Announce a block without the text that it had `before`, because each hint is added to the earlier ones. */
+  private announceBlock(node: Element, before = ""): void {
+    this.hasAnswered = true;
+    announceWhenRendered(node, () => {
+      const text = spokenText(node);
+      return (text.startsWith(before) && text.slice(before.length)) || text;
+    });
   }
 
   private nodeOf(block: Block): HTMLElement {
@@ -174,6 +185,7 @@ export class PracticeView extends Widget {
     if (this.isBusy) return;
     this.setBusy(true);
     this.lastVerb = verb;
+    this.hasAnswered = false;
     this.connection.act(verb, value);
   }
 
@@ -186,6 +198,9 @@ export class PracticeView extends Widget {
   private onProgress(_sender: unknown, step: { progress?: string; done?: string }): void {
     if (step.done !== undefined) {
       this.setBusy(false);
+      // A check with the same verdict as the last one changes no block.
+      const verdict = this.lastVerb === "check" && !step.done && this.content.querySelector(".k8slab-feedback");
+      if (verdict && !this.hasAnswered) this.announceBlock(verdict);
       this.afterAction();
       this.focusNextStep();
     }

@@ -5,7 +5,7 @@ import type { IEditorLanguageRegistry } from "@jupyterlab/codemirror";
 import { NotebookActions, type NotebookPanel } from "@jupyterlab/notebook";
 import { SimplifiedOutputArea } from "@jupyterlab/outputarea";
 import { Panel, Widget } from "@lumino/widgets";
-import { announce, displayedText, liveRegion } from "../../announce";
+import { announceIfSlow, announceWhenRendered, liveRegion, sentences, spokenText } from "../../announce";
 import { _ } from "../../i18n";
 import { button, element } from "../../terminal/dom";
 import { languageOf } from "../notebook/cell-language";
@@ -17,8 +17,6 @@ import { EditorPane } from "./editor-pane";
 const LOGIN = /\blearner="([^"\\\n]*)"/;
 /** The code that needs the editor pane: a function, a class, or any six lines. */
 const PROGRAM = /^(def|class) |(.*\n){5}./m;
-/** An output is rendered a moment after its cell has run. */
-const RENDER_MILLISECONDS = 300;
 
 export class TaskPane extends Panel {
   /** The editors of the answers that need more room than this pane has. */
@@ -161,9 +159,9 @@ export class TaskPane extends Panel {
     return this.parts.slice(0, index);
   }
 
-  /** Return the heading of the section that has an answer. */
-  private headingOf(answer: Cell): string {
-    const texts = this.partsAbove(answer).flatMap(({ role, cell }) => (role === "text" ? [sourceOf(cell)] : []));
+  /** Return the heading of the section that has a cell. */
+  private headingOf(cell: Cell): string {
+    const texts = this.partsAbove(cell).flatMap((part) => (part.role === "text" ? [sourceOf(part.cell)] : []));
     const headings = [...texts.join("\n").matchAll(/^##+ +(.+)/gm)];
     return headings.at(-1)?.[1].replace(/[`*\\]/g, "") ?? _("Your answer");
   }
@@ -172,6 +170,8 @@ export class TaskPane extends Panel {
     const answers = this.partsAbove(check).flatMap((part) => (part.role === "answer" ? [part.cell] : []));
     const changed = () => answers.filter((cell) => this.lastRun.get(cell) !== sourceOf(cell));
     const control = this.runButton(_("Check"), () => [...changed(), check], "is-primary");
+    // An exercise has several buttons with this name.
+    control.setAttribute("aria-description", this.headingOf(check));
     this.addNode(element("div", {}, control));
     this.addOutput(check);
   }
@@ -180,14 +180,18 @@ export class TaskPane extends Panel {
   private async run(cells: CodeCell[], control: HTMLButtonElement): Promise<void> {
     if (control.ariaBusy) return;
     control.ariaBusy = "true";
+    const reported: CodeCell[] = [];
+    const runAll = async () => {
+      for (const cell of cells) if (!(await this.runCell(cell)) || cell === cells.at(-1)) reported.push(cell);
+    };
     try {
-      for (const cell of cells) await this.runCell(cell);
+      await announceIfSlow(runAll(), _("Running…"));
     } finally {
       control.ariaBusy = null;
     }
-    const result = this.outputs.get(cells[cells.length - 1])?.node;
-    result?.scrollIntoView({ block: "nearest" });
-    if (result) setTimeout(() => announce(displayedText(result)), RENDER_MILLISECONDS);
+    const results = reported.flatMap((cell) => this.outputs.get(cell)?.node ?? []);
+    results.at(-1)?.scrollIntoView({ block: "nearest" });
+    announceWhenRendered(control, () => sentences(...results.map(spokenText)) || _("Done"));
     this.afterRun();
   }
 }
