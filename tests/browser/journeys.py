@@ -38,6 +38,8 @@ class LessonLearner(KeyboardLearner):
 
     def start(self):
         assert self.buttons() == ["Start"]
+        introduction = f"{_NOTEBOOK}.widgets[0].node.getAttribute('aria-description')"
+        self.wait_until(f"/first cluster.*Ctrl.Shift.2.*Shift.Enter: Start.$/.test({introduction})")
         self.press("Shift+Enter")
         self.hears(r"^1 of \d+$")
 
@@ -49,6 +51,13 @@ class LessonLearner(KeyboardLearner):
                 return
             self.press("Shift+Enter")
         raise AssertionError(f"Shift+Enter leads to {active}, and not to {cell_id}")
+
+    def go_on_to_end(self):
+        for _ in range(6):
+            if not self.buttons():
+                return
+            self.press("Shift+Enter")
+        raise AssertionError(f"the lesson ends with {self.buttons()}")
 
     def go_to_choices(self, cell_id):
         """Move the focus to a question's first choice, and return a JavaScript expression for all its choices."""
@@ -73,12 +82,21 @@ def do_first_lesson(learner: LessonLearner) -> None:
     _answer_the_questions(learner)
     _list_nodes_in_the_terminal(learner)
     learner.fill_blank("task-delete", "kubectl delete pod --all")
-    learner.hears("^✓ Correct")
+    learner.hears("✓ Correct")
+    learner.go_on("why")
+    # The question makes no sense without the events above it.
+    learner.hears(r"Your command \(kubectl delete\) deletes 3 Pods")
     learner.go_to_choices("why")
     learner.press("Space")
     learner.hears("correct answer: ")
-    learner.fill_blank("task-drain", "kubectl drain worker-1 --ignore-daemonsets")
-    learner.hears("^✓ Correct")
+    assert learner.name == "Answer", "without a name, the question is read again"
+    learner.fill_blank("task-drain", "kubectl drain worker-1")
+    learner.hears("cannot delete DaemonSet-managed Pods.*Read the error message above")
+    learner.buttons()
+    learner.press("Enter")
+    learner.keyboard.type(" --ignore-daemonsets")
+    learner.press("Shift+Enter")
+    learner.hears("✓ Correct")
     _solve_the_challenge(learner)
     assert [text for text in learner.heard if "nodes Ready" in text] == [], "the board has talked without the focus"
 
@@ -88,10 +106,14 @@ def _create_the_deployment(learner: LessonLearner) -> None:
     assert "Shift Enter" in bindings and not {"Ctrl Shift 1", "Ctrl Shift 2", "Ctrl Shift 3"} & set(bindings)
     # The focus skips the step's text, so that text describes the editor.
     learner.has_description("ask for three replicas")
-    learner.has_description("--replicas=___. Shift+Enter: Run")
+    learner.has_description("Run an application. A site")
+    learner.has_description("--replicas=___")
+    assert learner.read("document.querySelectorAll('.jp-Cell[aria-description]').length") == 0, "the text comes twice"
+    learner.hears(r"Shift\+Enter: Run\.$")
     learner.fill_blank("task-create", "1")
     assert "--replicas=3" not in learner.hears("Not correct yet.*the task needs 3"), "the answer is given away"
-    assert not learner.read("document.activeElement.getAttribute('aria-describedby')"), "the text precedes the verdict"
+    learner.hears(r"Enter: edit the cell\. Shift\+Enter: Run\.$", or_last=True)
+    assert not learner.description, "the text precedes the verdict"
     learner.tab_to("Run")
     learner.activate("Hint", limit=1)
     learner.hears("^Hint. Write the number in digits")
@@ -100,8 +122,11 @@ def _create_the_deployment(learner: LessonLearner) -> None:
     learner.tab_to("Run", "Shift+Tab", limit=4)
     learner.press(TASK)
     learner.wait_until(f"{learner.cell('task-create')} === document.activeElement")
+    learner.hears("ask for three replicas.*--replicas=1")
+    assert not learner.description, "the text comes twice"
     learner.press("Enter", "Control+End", "Backspace", "3", "Shift+Enter")
-    learner.hears("^✓ Correct")
+    learner.hears("✓ Correct")
+    learner.hears(r"Shift\+Enter: Continue\.$", or_last=True)
 
 
 def _answer_the_questions(learner: LessonLearner) -> None:
@@ -111,23 +136,26 @@ def _answer_the_questions(learner: LessonLearner) -> None:
     is_chosen = learner.read(f"{choices}[1].matches(':checked, [aria-checked=true]')")
     assert not is_chosen, "an arrow key would be the final answer to a review question"
     learner.press("Space")
-    learner.sees(_ACTIONS, "^Continue$")
+    learner.hears(r"^Shift\+Enter: Continue\.$")
     learner.go_on("fail")
     learner.press("Shift+Enter")
-    learner.hears("your prediction: After about a minute.*correct answer: After about six minutes")
+    learner.hears(r"your prediction: After about a minute\. By then.*correct answer: After about six minutes")
 
     learner.go_to_choices("why-wait")
-    assert [text for text in learner.heard if "taints Node" in text] == [], "the scene has talked without the focus"
+    learner.hears("taints Node worker-2")
+    assert len([text for text in learner.heard if "taints Node" in text]) == 1, "the scene has talked without the focus"
     learner.press(BOARD)
     learner.hears("taints Node worker-2 .* Why: .* Which of these fields")
     learner.activate(r"spec\.tolerations.*")
     learner.hears("correct answer: spec.tolerations")
     learner.sees(".k8slab-walkthrough:focus-within")
+    learner.hears(r"Go to the task: Ctrl\+Shift\+1\.$")
     learner.press(TASK)
 
     learner.go_to_choices("apply")
     learner.press("Enter")
     learner.hears("^Now test your prediction")
+    learner.hears(r"Go to the board: Ctrl\+Shift\+3\.$")
     learner.sees("button", "^Try 30$")
     learner.press(BOARD)
     learner.activate("Try 30", limit=0)
@@ -147,7 +175,9 @@ def _list_nodes_in_the_terminal(learner: LessonLearner) -> None:
     learner.press("Tab")
     learner.keyboard.type("kubectl get nodes\n")
     learner.hears("worker-3 Ready")
-    learner.hears("^✓ Correct")
+    learner.hears("✓ Correct")
+    assert not learner.read("document.querySelector('.live-region').checkVisibility()"), "Orca would drop the output"
+    assert "# kubectl get nodes" not in " ".join(learner.heard), "the command is repeated"
     assert " ".join(learner.heard).count("worker-3 Ready") == 1, "the output is repeated"
     learner.sees(".k8slab-terminal [role=listitem]:not([aria-hidden=true] *)", "worker-3")
     learner.press(TASK)
@@ -155,14 +185,17 @@ def _list_nodes_in_the_terminal(learner: LessonLearner) -> None:
 
 def _solve_the_challenge(learner: LessonLearner) -> None:
     learner.go_on("challenge")
+    learner.has_description("kubectl delete deployment hello")
     learner.press(TASK)
     if learner.name.startswith("Code Cell"):
         learner.press("Enter")
     learner.press("Control+a")
     learner.insert(answers(FIRST)["challenge"])
     learner.press("Shift+Enter")
-    learner.hears("^Correct: 1 of 1 point")
+    learner.hears(r"Correct: 1 of 1 point\. ✓")
     learner.wait_until(f"{learner.cell('check')}.querySelector('.k8slab-feedback[data-passed=true]')")
+    learner.go_on_to_end()
+    learner.has_description("Show a solution. Summary.")
 
 
 def find_screen_reader_switch_on(learner: KeyboardLearner) -> None:
@@ -178,6 +211,7 @@ def do_exercise(learner: KeyboardLearner) -> None:
     learner.press(TASK)
     learner.activate("Check", limit=30)
     learner.hears("Not correct")
+    assert learner.description, "the buttons Check cannot be told apart"
     learner.press(BOARD)
     learner.sees(".k8slab-view:focus-within")
     learner.press(TERMINAL)
@@ -204,13 +238,21 @@ def do_exercise(learner: KeyboardLearner) -> None:
 
 def do_incident(learner: KeyboardLearner) -> None:
     learner.sees_in_terminal()
+    learner.hears(r"^The cluster is ready\. Go to the task: Ctrl\+Shift\+1")
     assert "desired" not in learner.read("document.body.innerText"), "the board gives the cause away"
     learner.press(BOARD)
     learner.sees(".k8slab-view", "nodes Ready")
-    for button, answer in (("Check", "Not correct yet"), ("Hint", "Hint 1")):
-        learner.press(TASK)
+    learner.press(TASK)
+    for button, answer in (
+        ("Check", "^Not correct"),
+        ("Check", "^Not correct"),
+        ("Hint", "^Hint 1"),
+        ("Hint", "^Hint 2"),
+    ):
         learner.activate(button)
         learner.hears(answer)
+        learner.sees(".k8slab-practice:not(.is-busy)")
+        assert learner.name == button, "a new focus interrupts the answer"
     learner.press(TERMINAL)
     incident = Incident(**INCIDENT)
     learner.keyboard.type(f"{incident.task.solution}\necho typed-$((6*7))\n")
@@ -221,12 +263,16 @@ def do_incident(learner: KeyboardLearner) -> None:
     learner.activate("Check")
     learner.hears("^Correct: 6 of 6 points")
     learner.has_focus(".k8slab-practice-question input")
-    learner.press("Enter")
-    learner.hears("^Choose an answer first")
+    for _ in range(2):
+        learner.press("Enter")
+        learner.hears("^Choose an answer first")
     cause = incident._plan.faults[0].kind.title
     learner.press("ArrowDown")
     learner.tab_to(re.escape(cause), "ArrowDown", limit=4)
     learner.activate("Submit answer", limit=1)
-    learner.hears(f"^✓ Correct Cause: {re.escape(cause)}")
+    learner.hears(rf"^✓ Correct\. Cause: {re.escape(cause)}")
     learner.has_focus(".k8slab-practice button.is-primary")
+    learner.activate("Post-mortem", limit=0)
+    learner.hears("^Post-mortem")
+    assert learner.name == "Task"
     assert [text for text in learner.heard if text.startswith("Saved at")] == []

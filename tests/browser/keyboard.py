@@ -8,8 +8,10 @@ from tests.browser.webdriver import wait_for
 TASK, TERMINAL, BOARD = "Control+Shift+1", "Control+Shift+2", "Control+Shift+3"
 
 #: Collects the text that is added to a displayed live region. As for a screen reader, a new region's text is silent.
+#: A region with a role is spoken whole, so its own children count as structure too.
 _LISTEN = """(() => {
   window.heard = [];
+  window.structured = [];
   new MutationObserver(changes => {
     for (const { target, addedNodes, type } of changes) {
       const parent = type === "characterData" ? target.parentElement : target;
@@ -17,6 +19,10 @@ _LISTEN = """(() => {
       if (!region?.checkVisibility() || region.ariaLive === "off") continue;
       const texts = (type === "characterData" ? [target] : [...addedNodes]).map(node => node.innerText ?? node.data);
       if (texts.join("").trim()) heard.push(texts.join(" ").replace(/\\s+/g, " ").trim());
+      const spoken = region.role || target !== region ? [region.role ? region : parent] : [...addedNodes];
+      const isOurs = region.closest("body :is([class*=k8slab], [id^=k8slab])");
+      if (isOurs && (addedNodes.length > 1 || spoken.some(node => node.firstElementChild)))
+        structured.push(region.outerHTML.slice(0, 300));
     }
   }).observe(document.body, { childList: true, characterData: true, subtree: true });
 })()"""
@@ -45,12 +51,20 @@ class KeyboardLearner:
 
     @property
     def heard(self):
-        return self.read("heard")
+        """The announcements so far. Each must be one plain text, because Orca speaks elements in any order."""
+        heard, structured = self.read("[heard, structured]")
+        assert not structured, f"a live region has structured content; use `announce`: {structured}"
+        return heard
 
     @property
     def name(self):
         """The name of the element that has the focus."""
         return self.read(f"({_NAME})(document.activeElement)")
+
+    @property
+    def description(self):
+        """The description of the element that has the focus."""
+        return self.read(f"({_DESCRIPTION})(document.activeElement)")
 
     def wait_until(self, expression):
         wait_for(lambda: self.read(f"!!({expression})"), expression)
@@ -93,8 +107,12 @@ class KeyboardLearner:
         self.tab_to(pattern, key, limit)
         self.press("Enter")
 
-    def hears(self, pattern):
-        """Wait for an announcement that matches a regular expression, after the one that matched last."""
+    def hears(self, pattern, or_last=False):
+        """Wait for an announcement that matches a regular expression, after the one that matched last.
+
+        With `or_last`, that one counts too, because texts that arrive together are announced as one.
+        """
+        self._position -= or_last
 
         def find():
             later = enumerate(self.heard[self._position :], self._position + 1)

@@ -141,8 +141,8 @@ export class Dock extends StackedPanel {
     if (!dock.enabled && !dock.isLent) return;
     event.preventDefault();
     event.stopPropagation();
-    // In its browse mode, Orca takes these keys for its own, and does not speak the new focus.
-    if (area !== "terminal") announce(area === "task" ? _("Task") : _("Board"));
+    // Orca may miss the new focus, for example if Ctrl is released first, which makes the digit one of its commands.
+    announce({ task: _("Task"), terminal: _("Terminal"), board: _("Board") }[area]);
     if (!notebook.node.dispatchEvent(new CustomEvent(GO_TO, { detail: area, cancelable: true }))) return;
     if (area === "task") notebook.content.activeCell?.node.focus();
     else if (this.offered) {
