@@ -30,7 +30,10 @@ export function liveRegion(): HTMLElement {
  */
 export function announce(text: string, region = liveRegion()): void {
   if (!text.trim()) return;
-  const line = region.appendChild(element("p", {}, text.replace(/\s+/g, " ").trim()));
+  const plain = text.replace(/\s+/g, " ").trim();
+  // Orca drops a text that equals the last one, so a repetition gets a no-break space.
+  region.dataset.last = plain === region.dataset.last ? `${plain}\u00a0` : plain;
+  const line = region.appendChild(element("p", {}, region.dataset.last));
   setTimeout(() => line.remove(), KEPT_MILLISECONDS);
 }
 

@@ -263,9 +263,12 @@ def do_incident(learner: KeyboardLearner) -> None:
     learner.activate("Check")
     learner.hears("^Correct: 6 of 6 points")
     learner.has_focus(".k8slab-practice-question input")
+    texts = set()
     for _ in range(2):
         learner.press("Enter")
         learner.hears("^Choose an answer first")
+        texts.add(learner.read("document.getElementById('k8slab-announcements').dataset.last"))
+    assert len(texts) == 2, "Orca drops a text that equals the last one"
     cause = incident._plan.faults[0].kind.title
     learner.press("ArrowDown")
     learner.tab_to(re.escape(cause), "ArrowDown", limit=4)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections import Counter
 from collections.abc import Iterator
+from html import escape
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8slab.base.i18n import _, ngettext, translate, translate_engine
@@ -250,19 +251,24 @@ def _prose(text: str) -> str:
     return div("prose", marked(text))
 
 
+def _heading(text: str, level: int = 3) -> str:
+    """Return the report's title (level 2) or a section's title, which a screen reader can jump to."""
+    return div("title" if level == 2 else "section", escape(text), role="heading", aria_level=level)
+
+
 def _summary_html(report: PostMortem) -> Iterator[str]:
-    yield line("title", _("Post-mortem"))
+    yield _heading(_("Post-mortem"), level=2)
     yield div("figures", *(div("card", bold(value), line("muted", label)) for value, label in _figures(report)))
-    yield line("section", ngettext("Cause", "Causes", len(report.causes)))
+    yield _heading(ngettext("Cause", "Causes", len(report.causes)))
     for cause in report.causes:
         yield div("prose subtitle", bold(_content(cause, cause.fault.kind.title)))
         yield _prose(_explanation(cause))
     if report.distractions:
         yield div("prose subtitle", bold(_("Not the cause")))
         yield from (_prose(translate(text)) for text in report.distractions)
-    yield line("section", _("User requests per second"))
+    yield _heading(_("User requests per second"))
     yield plot.plot_html(report.chart) + plot.marks_html(report.chart)
-    yield line("section", _("From the cause to the symptom"))
+    yield _heading(_("From the cause to the symptom"))
     yield line(
         "muted", _("The main steps from the cluster's history. Lines connect each step to the steps that it triggered.")
     )
@@ -271,7 +277,7 @@ def _summary_html(report: PostMortem) -> Iterator[str]:
 
 
 def _effects_html(report: PostMortem) -> Iterator[str]:
-    yield line("section", _("Your changes"))
+    yield _heading(_("Your changes"))
     yield line("muted", _changes_note() if report.effects else _("You have not changed anything."))
     for effect in report.effects:
         colour, label = _verdict(effect)
@@ -286,7 +292,7 @@ def _effects_html(report: PostMortem) -> Iterator[str]:
 
 
 def _diagnosis_html(report: PostMortem) -> Iterator[str]:
-    yield line("section", _("The shortest diagnosis"))
+    yield _heading(_("The shortest diagnosis"))
     yield from (line("prose muted", note) for note in _diagnosis_notes(report))
     for one in report.diagnoses:
         if len(report.causes) > 1:
@@ -297,7 +303,7 @@ def _diagnosis_html(report: PostMortem) -> Iterator[str]:
             yield div("card code", line("command", f"$ {command}"), div("output", *rows, tabindex=0))
         yield _prose(_("The reference repair (other fixes can work too):"))
         yield div("card code", line("command", one.fault.fill(one.fault.kind.repair)))
-    yield line("section", _("Read more"))
+    yield _heading(_("Read more"))
     yield from (line("prose", text) for text in _lessons(report))
 
 

@@ -148,7 +148,7 @@ export class Workbench extends BoxPanel {
     const { node } = this.task;
     node.focus({ preventScroll: true });
     announceWhenRendered(node, () =>
-      sentences(...[...node.querySelectorAll("h1, h2, h3")].slice(0, 1).map(spokenText)),
+      sentences(...[...node.querySelectorAll("h1, h2, [role=heading]")].slice(0, 1).map(spokenText)),
     );
   }
 
