@@ -25,9 +25,10 @@ class NonDeciding(NamedTuple):
 _TEMPLATE = "spec.template."
 _GRACE, _PULL = "spec.terminationGracePeriodSeconds", "spec.containers[0].imagePullPolicy"
 _SCHEDULING = "scheduler/(?!victim|awaits-victims)"
-_PLACING = f"{_SCHEDULING}|taint-eviction/|ownership/|endpointslice/(ready|unselected)"
+_MATCHING = "ownership/|endpointslice/(ready|unselected)"
+_CONTROLLING = f"taint-eviction/|{_MATCHING}"
 _PULLING = "kubelet/(pull-|image-(not-found|denied)|invalid-image|never-pull)"
-_PROBING = "kubelet/(probe-delay|ready|unready-|readiness-failed|failing-)"
+_PROBING = "kubelet/(probe-delay|ready-|unready-|readiness-failed|failing-)"
 _RESTARTING = "kubelet/(restart-(always|failed)|crash-back-off|no-restart|failed|succeeded)"
 _ENDING = f"{_RESTARTING}|kubelet/(out-of-memory|over-memory)"
 _STOPPING = "kubelet/(stop-deleted|grace|kill|remove|unhealthy|stop-unhealthy)"
@@ -64,23 +65,27 @@ NON_DECIDING: dict[str, tuple[NonDeciding, ...]] = {
         NonDeciding(
             "spec.imagePullSecrets", "kubelet/(pull-(always|missing)|never-pull|invalid-image)", must_be_unset=True
         ),
+        NonDeciding("{container}.envFrom", "kubelet/env-kept", must_be_unset=True),
+        NonDeciding("{container}.volumeMounts[0].subPath", "kubelet/env-kept"),
         NonDeciding("spec.nodeSelector", "kubelet/start$", must_be_unset=True),
-        NonDeciding("metadata.annotations", "scheduler/score-spread|ownership/|endpointslice/(ready|unselected)"),
+        NonDeciding("metadata.annotations", f"scheduler/score-spread|{_MATCHING}"),
+        NonDeciding("status.nominatedNodeName", "scheduler/(node-selector|node-affinity|taint)", must_be_unset=True),
         NonDeciding("spec.hostname", f"{_SCHEDULING}|kubelet/start$"),
         NonDeciding("spec.os.name", _SCHEDULING),
         NonDeciding("spec.tolerations[0].tolerationSeconds", "kubelet/(grace|kill)"),
-        NonDeciding("metadata.generateName", f"{_SCHEDULING}|ownership/|endpointslice/(ready|unselected)"),
+        NonDeciding("metadata.generateName", f"{_SCHEDULING}|{_MATCHING}"),
         NonDeciding("metadata.creationTimestamp", "kubelet/(stop-deleted|remove)"),
         NonDeciding("metadata.finalizers", "kubelet/stop-deleted"),
-        NonDeciding(_GRACE, f"{_PLACING}|{_PULLING}|{_PROBING}|kubelet/start"),
+        NonDeciding(_GRACE, f"{_CONTROLLING}|{_PULLING}|{_PROBING}|kubelet/start"),
         NonDeciding("spec.activeDeadlineSeconds", f"taint-eviction/|{_STOPPING}", must_be_unset=True),
+        NonDeciding("{container}.imagePullPolicy", "scheduler/score-image"),
         NonDeciding("{container}.resizePolicy", f"{_SCHEDULING}|{_PULLING}"),
-        NonDeciding("{container}.imagePullPolicy", f"{_PLACING}|{_PROBING}|{_ENDING}|{_STOPPING}|kubelet/env-kept"),
+        NonDeciding("{container}.imagePullPolicy", f"{_CONTROLLING}|{_PROBING}|{_ENDING}|{_STOPPING}"),
         NonDeciding(
-            "spec.restartPolicy", f"{_PLACING}|{_PULLING}|kubelet/(start$|probe-delay|stop-deleted|grace|env-kept)"
+            "spec.restartPolicy", f"{_CONTROLLING}|{_PULLING}|kubelet/(start$|probe-delay|stop-deleted|grace|env-kept)"
         ),
         NonDeciding("spec.preemptionPolicy", f"{_PULLING}|{_PROBING}|{_ENDING}|{_STOPPING}"),
-        NonDeciding("spec.dnsPolicy", f"{_PLACING}|{_PULLING}|{_PROBING}|{_ENDING}|{_STOPPING}|kubelet/start"),
+        NonDeciding("spec.dnsPolicy", f"{_CONTROLLING}|{_PULLING}|{_PROBING}|{_ENDING}|{_STOPPING}|kubelet/start"),
     ),
     "ReplicaSet": (
         NonDeciding("status.readyReplicas", _COUNTING),

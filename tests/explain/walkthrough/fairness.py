@@ -43,6 +43,7 @@ VALUES = {
     "resizePolicy": ([{"resourceName": "cpu", "restartPolicy": "NotRequired"}],),
     "imagePullSecrets": ([{"name": "registry"}],),
     "nodeSelector": ({"kubernetes.io/os": "linux"},),
+    "envFrom": ([{"configMapRef": {"name": "extra", "optional": True}}],),
     "hostname": ("worker-2",),
     "name": ("linux",),
     "activeDeadlineSeconds": (9000,),
