@@ -39,7 +39,7 @@ class LessonLearner(KeyboardLearner):
     def start(self):
         assert self.buttons() == ["Start"]
         introduction = f"{_NOTEBOOK}.widgets[0].node.getAttribute('aria-description')"
-        self.wait_until(f"/first cluster.*Ctrl.Shift.2.*Shift.Enter: Start.$/.test({introduction})")
+        self.wait_until(f"/^Applications crash.*Ctrl.Shift.2.*Shift.Enter: Start.$/.test({introduction})")
         self.press("Shift+Enter")
         self.hears(r"^1 of \d+$")
 

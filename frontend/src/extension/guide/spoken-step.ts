@@ -34,7 +34,8 @@ function spokenOutput(output: Element): string {
 /** Return a cell's text or its commands. */
 function spokenCell(cell: Cell): string {
   const text = cell.node.querySelector(".jp-MarkdownOutput");
-  if (text) return spokenText(text);
+  // The title gets its number later, and a screen reader would repeat the changed description.
+  if (text) return sentences(...[...text.querySelectorAll(":scope > :not(h1)")].map(spokenText));
   const lines = kindOf(cell).isHidden ? [] : [...cell.node.querySelectorAll(".cm-line")];
   return sentences(...lines.map((line) => line.textContent));
 }
