@@ -26,6 +26,8 @@ Target = tuple[str, ...]
 
 #: The subresources that open a session in a container, which changes no object.
 _SESSIONS = ("exec", "attach")
+#: The commands that run a program in a Pod, so either can replace the other.
+_IN_CONTAINERS = {"kubectl exec", "kubectl debug"}
 #: The resources that a workload's controller creates.
 _DEPENDENTS = ("pods", "replicasets", "jobs")
 #: A check in Python sends no request, so its string literals tell which objects it reads.
@@ -103,6 +105,8 @@ class TaskObjects:
         """Return whether the answer has this command. A task that reads with another tool than kubectl is about it."""
         program = command.partition(" ")[0]
         is_about_tool = self._only_reads and program != "kubectl"
+        if command in _IN_CONTAINERS:
+            return bool(self._commands & _IN_CONTAINERS)
         return command in self._commands or (is_about_tool and any(one.split()[0] == program for one in self._commands))
 
     def _has(self, target: Target, objects: set[Target]) -> bool:
