@@ -385,7 +385,7 @@ STOPPED = Rule("kubelet/stopped", N_("the kubelet has stopped its containers for
 STOP_DELETED = Rule(
     "kubelet/stop-deleted",
     N_("the Pod is being deleted, and SIGTERM asks the container to shut down"),
-    {"deleted": Field("metadata.deletionTimestamp"), "grace": Field("metadata.deletionGracePeriodSeconds")},
+    {"deleted": Field("metadata.deletionTimestamp")},
 )
 STOP_GONE = Rule(
     "kubelet/stop-gone", N_("the Pod no longer exists in the API server, so its containers must stop at once")

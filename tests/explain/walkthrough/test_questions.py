@@ -49,6 +49,13 @@ def test_a_wait_is_asked_without_its_duration():
     assert right in ("40s", "50s") and not wrong & {"30s", "1m"}
 
 
+def test_the_step_before_the_grace_period_does_not_show_its_length():
+    lab = played(pod({"image": "busybox:1.37", "command": ["sleep", "999"]}), "20s", "delete pod app")
+    (signal,) = (one for one in lab.walkthrough()._found.entries if one.rule == "kubelet/stop-deleted")
+    assert ask(lab, "to exit", "wait")[1] == "30s"
+    assert [one.field for one in signal.decided_by] == ["metadata.deletionTimestamp"]
+
+
 def test_steps_of_one_actor_are_asked_in_their_order():
     _text, right, wrong = ask(played(WEB, "20s"), "starts the container")
     assert "starts the container" in right and ["Running and ready" in one for one in wrong] == [True]

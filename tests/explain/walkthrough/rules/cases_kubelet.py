@@ -663,7 +663,16 @@ DEADLINE = one_pod(lambda seconds: bound(activeDeadlineSeconds=seconds, terminat
 HOOK = one_pod(lambda command: bound(shell(lifecycle={"postStart": {"exec": {"command": [command]}}})))
 HARD = {"memory.available": "1Gi"}, {"memory.available": "1Mi"}
 STOPS = [
-    Case(rules.STOP_DELETED, deleted, DELETION, 2, None, "SIGTERM.*being deleted", ACTION),
+    # The timestamp is the time of the deletion plus the grace period, which are 2 seconds each.
+    Case(
+        rules.STOP_DELETED,
+        lambda timestamp: deleted(2 if timestamp else None),
+        "metadata.deletionTimestamp",
+        "2026-01-01T00:00:04Z",
+        None,
+        "SIGTERM.*being deleted",
+        ACTION,
+    ),
     Case(rules.REMOVE, deleted, DELETION, 2, 30, "completes the deletion", ACTION),
     Case(rules.KILL, deleted, DELETION, 2, 30, "SIGKILL", ACTION),
     Case(rules.GRACE, grace(), GRACE, 20, 1, "20s between SIGTERM and SIGKILL"),
