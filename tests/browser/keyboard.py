@@ -10,7 +10,7 @@ TASK, TERMINAL, BOARD = "Control+Shift+1", "Control+Shift+2", "Control+Shift+3"
 #: Collects the text that is added to a displayed live region. As for a screen reader, a new region's text is silent.
 #: A region with a role is spoken whole, so its own children count as structure too.
 _LISTEN = """(() => {
-  window.heard = [];
+  window.heard = [...document.querySelectorAll("#k8slab-announcements p")].map(line => line.textContent.trim());
   window.structured = [];
   new MutationObserver(changes => {
     for (const { target, addedNodes, type } of changes) {
