@@ -7,7 +7,7 @@ blocked:
 - says: the rule must allow 8080
   probe: a_rule_names_the_target_port
 task-trace:
-- says: The client sees only a timeout
+- says: sees only a timeout
   output: timed out
 task-added-up:
 - says: Yes, one policy that allows it is enough
