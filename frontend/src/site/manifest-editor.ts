@@ -5,6 +5,7 @@ import { yamlLanguage } from "@codemirror/lang-yaml";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView, keymap, lineNumbers, placeholder } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+import { announce, spokenText } from "../announce";
 import { _, language } from "../i18n";
 import { element } from "../terminal/dom";
 import { siteUrl } from "./kernel";
@@ -87,5 +88,6 @@ export class ManifestEditor {
     this.output.replaceChildren();
     if (stdout) this.output.append(element("pre", {}, stdout.trimEnd()));
     if (stderr) this.output.append(element("pre", { class: "is-error" }, stderr.trimEnd()));
+    announce(spokenText(this.output));
   }
 }
