@@ -91,7 +91,8 @@ def do_first_lesson(learner: LessonLearner) -> None:
     learner.hears("correct answer: ")
     assert learner.name == "Answer", "without a name, the question is read again"
     learner.fill_blank("task-drain", "kubectl drain worker-1")
-    learner.hears("cannot delete DaemonSet-managed Pods.*Read the error message above")
+    learner.hears("cannot delete DaemonSet-managed Pods")
+    learner.hears("Read the error message above", or_last=True)
     learner.buttons()
     learner.press("Enter")
     learner.keyboard.type(" --ignore-daemonsets")

@@ -223,7 +223,7 @@ def test_a_curious_learner_breaks_the_first_lesson(open_lesson, course):
     page.set_viewport_size(LAPTOP)
 
     bar.get_by_role("button", name="Copy to the sandbox").click()
-    page.get_by_text("This is a copy of your experiment").wait_for()
+    page.get_by_role("tabpanel", name="Sandbox").get_by_text("This is a copy of your experiment").wait_for()
     learner.look("sandbox")
     page.evaluate("jupyterapp.shell.currentWidget.close()")
     bar.get_by_role("button", name="Back to the lesson").click()
