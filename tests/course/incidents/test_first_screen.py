@@ -32,7 +32,7 @@ def test_the_first_screen_tells_kinds_of_fault_apart_only_by_their_symptom(incid
     texts = [re.sub("<.*?>", "", block.get(key, "")) for block in page.blocks for key in ("note", "html", "markdown")]
     note, rate, text = filter(None, texts)
     assert note == f"Incident {incident.seed} · level 2"
-    assert re.fullmatch(r"\d\d? %of requests succeed", rate)
+    assert re.fullmatch(r"\d\d? % of requests succeed", rate)
     assert text == expected
     assert not any("question" in block for block in page.blocks)
     usage = "The cluster is `lab`. Use the incident's `hint()`, `check()` and `postmortem()`."
