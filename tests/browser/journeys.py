@@ -175,8 +175,9 @@ def _list_nodes_in_the_terminal(learner: LessonLearner) -> None:
     assert learner.name == "Screen reader"
     learner.press("Tab")
     learner.keyboard.type("kubectl get nodes\n")
-    learner.hears("worker-3 Ready")
-    learner.hears("✓ Correct")
+    # The terminal and the cell announce independently, so either may be first.
+    first = learner.hears("worker-3 Ready|✓ Correct")
+    learner.hears("worker-3 Ready" if "✓ Correct" in first else "✓ Correct")
     assert not learner.read("document.querySelector('.live-region').checkVisibility()"), "Orca would drop the output"
     assert "# kubectl get nodes" not in " ".join(learner.heard), "the command is repeated"
     assert " ".join(learner.heard).count("worker-3 Ready") == 1, "the output is repeated"
