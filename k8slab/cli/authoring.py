@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from k8slab.cli.common import Commands, say
+from k8slab.cli.common import Commands, add_jobs, say
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -126,7 +126,7 @@ def add_mutation_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--limit", type=int, metavar="N", help="with --mutate: mutants to try (default: 25)")
     command.add_argument("--seed", type=int, metavar="N", help="with --mutate: selects the mutants (default: 1)")
     command.add_argument("--only", action="append", metavar="TEXT", help="with --mutate: only names with this text")
-    command.add_argument("--workers", type=int, metavar="N", help="with --mutate: mutants to grade at the same time")
+    add_jobs(command, "with --mutate: mutants to grade at the same time")
     command.add_argument("--dask", metavar="ADDRESS", help="with --mutate: grade on the Dask cluster of this scheduler")
 
 
@@ -136,7 +136,8 @@ def mutation_options(arguments: argparse.Namespace) -> Options:
 
     given = {name: value for name in Options._fields if (value := getattr(arguments, name)) is not None}
     if given and not getattr(arguments, "mutate", True):
-        raise K8sLabError(f"--{next(iter(given))} applies only to mutation testing: add --mutate")
+        flag = next(iter(given)).replace("workers", "jobs")
+        raise K8sLabError(f"--{flag} applies only to mutation testing: add --mutate")
     if given.get("limit", 1) < 1:
         raise K8sLabError("--limit must be at least 1")
     return Options(**given)

@@ -48,7 +48,9 @@ def add(commands: Commands) -> None:
         help="such as databases:downtime=1m or rollout:lost=5; may be repeated",
     )
     command.add_argument("--rps", type=float, default=50, help="requests per second (default: %(default)s)")
-    command.add_argument("--workers", type=int, default=3, help="minimum number of workers (default: %(default)s)")
+    command.add_argument(
+        "--workers", type=int, default=3, metavar="N", help="minimum number of worker nodes (default: %(default)s)"
+    )
     fixes = command.add_mutually_exclusive_group()
     fixes.add_argument("--no-fixes", action="store_true", help="do not test a change that removes the weaknesses")
     fixes.add_argument(

@@ -39,7 +39,7 @@ def _add_demo(commands: Commands) -> None:
     )
     add_scenario_trust(demo)
     demo.add_argument("--html", metavar="FILE", help="also write a self-contained report")
-    demo.add_argument("--workers", type=int, help="number of workers (default: 3)")
+    demo.add_argument("--workers", type=int, metavar="N", help="number of worker nodes (default: 3)")
     demo.add_argument("--seed", type=int, default=7, help="random seed (default: %(default)s)")
     demo.add_argument(
         "--timeout",
@@ -57,7 +57,7 @@ def _add_serve(commands: Commands) -> None:
     )
     serve.add_argument("--expose", action="store_true", help="allow an address that other machines can reach")
     serve.add_argument("--port", type=int, default=6443, help="port to listen on, 0 for any (default: %(default)s)")
-    serve.add_argument("--workers", type=int, help="number of workers (default: 3)")
+    serve.add_argument("--workers", type=int, metavar="N", help="number of worker nodes (default: 3)")
     serve.add_argument("--control-planes", type=int, metavar="N", help="control plane nodes: 1, 3, 5 or 7 (default: 1)")
     serve.add_argument("--seed", type=int, help="random seed (default: 7)")
     serve.add_argument("--components", metavar="NAME,...", help="run these components only")
@@ -88,7 +88,7 @@ def _add_serve(commands: Commands) -> None:
 
 
 def _add_replay(commands: Commands) -> None:
-    replay = commands.add_parser("replay", help="replay a saved lab or journal")
+    replay = commands.add_parser("replay", help="run a saved lab again, and print its nodes and Pods")
     replay.add_argument("journal", help="a file that lab.save() wrote")
     replay.set_defaults(run=_replay, extra="widgets")
 

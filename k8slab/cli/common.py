@@ -8,6 +8,11 @@ from typing import TypeAlias
 Commands: TypeAlias = "argparse._SubParsersAction[argparse.ArgumentParser]"
 
 
+def add_jobs(parser: argparse.ArgumentParser, meaning: str, default: int | None = None) -> None:
+    """Add ``--jobs``, the number of grading processes. ``--workers`` is its earlier name."""
+    parser.add_argument("--jobs", "--workers", dest="workers", type=int, default=default, metavar="N", help=meaning)
+
+
 def add_scenario_trust(parser: argparse.ArgumentParser) -> None:
     """Add the flag that lifts a scenario file's limits."""
     parser.add_argument(

@@ -62,7 +62,9 @@ def add(commands: Commands) -> None:
     command.add_argument("--kubeconfig", metavar="FILE", help="default for --context: $KUBECONFIG or ~/.kube/config")
     command.add_argument("-n", "--namespace", help="examine only this namespace; manifests without one go there")
     command.add_argument("-o", "--output", choices=("text", "json"), default="text", help="default: %(default)s")
-    command.add_argument("--workers", type=int, default=3, help="number of workers for -f (default: %(default)s)")
+    command.add_argument(
+        "--workers", type=int, default=3, metavar="N", help="number of worker nodes for -f (default: %(default)s)"
+    )
     command.add_argument("--no-verify", action="store_true", help="do not try the fixes on a simulated copy")
     images.add_option(command)
     command.set_defaults(run=_diagnose, error_code=ERROR)

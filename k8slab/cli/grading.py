@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.gc_tuning import undisturbed
-from k8slab.cli.common import Commands, say
+from k8slab.cli.common import Commands, add_jobs, say
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -37,12 +37,7 @@ def _add_gradebook(commands: Commands) -> None:
     _add_course(book)
     book.add_argument("--port", type=int, default=0, help="the port on 127.0.0.1 (default: a free one)")
     book.add_argument("--no-browser", action="store_true", help="only print the address")
-    book.add_argument(
-        "--workers",
-        type=int,
-        metavar="N",
-        help="submissions to grade at the same time (default: half the cores, at most 8)",
-    )
+    add_jobs(book, "submissions to grade at the same time (default: half the cores, at most 8)")
     _add_limits(book)
     book.set_defaults(run=_gradebook, extra="grading")
 
@@ -121,7 +116,7 @@ def _add_inputs(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--unlimited-points", action="store_true", help="allow manual points above the maximum and below zero"
     )
-    command.add_argument("--workers", type=int, default=1, metavar="N", help="submissions to grade at the same time")
+    add_jobs(command, "submissions to grade at the same time", default=1)
 
 
 def _add_regrade(commands: Commands) -> None:
@@ -264,7 +259,7 @@ def _regrade(arguments: argparse.Namespace) -> int:
 
         if arguments.diff or overrides.keys() - {"course", "exercises", "rubrics"}:
             raise K8sLabError(
-                f"{grades} has no {batch_options.FILE} from `k8slab grade`, so only its course and --workers can be "
+                f"{grades} has no {batch_options.FILE} from `k8slab grade`, so only its course and --jobs can be "
                 f"set here: use `k8slab gradebook {grades}` for the rest"
             )
         lines = regrade_all(grades, arguments.workers, (arguments.course, arguments.exercises, arguments.rubrics))

@@ -235,15 +235,15 @@ class MachineHandle:
         return sorted(self._kubelet.images.images)
 
     def shut_down(self) -> None:
-        """Shut the node down gracefully."""
+        """Shut the node down gracefully. The same as ``lab.shutdown_node``."""
         self._cluster.faults.shutdown_node(self.name)
 
     def fail(self) -> None:
-        """Cut the node's power."""
+        """Cut the node's power. The same as ``lab.fail_node``."""
         self._cluster.faults.fail_node(self.name)
 
     def recover(self) -> None:
-        """Boot the node after ``fail`` or ``shut_down``."""
+        """Boot the node after ``fail`` or ``shut_down``. The same as ``lab.recover_node``."""
         self._cluster.faults.recover_node(self.name)
 
     def reboot(self) -> None:

@@ -222,6 +222,7 @@ class Explanation(Networked, Travel):
         """Show the chain of writes that led to an object's state. If it is broken now, the cause comes first.
 
         For a node in a node group, it also says why the cluster autoscaler added the node, and why the node stays.
+        For a fix, use ``lab.diagnose``. That is also what the terminal's ``diagnose`` and its alias ``why`` print.
 
         Args:
             target: ``kind/name``. ``"pod/web"`` is the Pod with that name, or else the newest Pod of the workload
@@ -312,10 +313,12 @@ class Explanation(Networked, Travel):
         uid: str = "",
         **traits: Any,
     ) -> Decision:
-        """Show how the scheduler placed a Pod: the filter results and scores of every node.
+        """Show the scheduler's decision about a Pod: the filter results and scores of every node.
+
+        It covers only scheduling. To find out why something does not work, use ``lab.diagnose``.
 
         Args:
-            target: A Pod, or a name as for ``why``. Deleted Pods work too.
+            target: A Pod, or a name as for ``lab.why``. Deleted Pods work too.
             namespace: The Pod's namespace. The default is ``lab.namespace``.
             attempt: The scheduling attempt. 1 is the first, and -1 is the last.
             node: A node's name. The result then says what would have to change for the Pod to be placed there.
@@ -344,7 +347,7 @@ class Explanation(Networked, Travel):
     def _explain(self, target: str, namespace: str | None, attempt: int, node: str, uid: str) -> Decision:
         resource, name = split(target if "/" in target else f"pod/{target}", None)
         if resource not in ("pod", "pods", "po"):
-            raise CommandError(f"the scheduler only places Pods: name a Pod, not {target!r}")
+            raise CommandError(f"the scheduler only places Pods: name a Pod, not {target!r}, or use lab.diagnose")
         try:
             if self.cluster.scheduler is not None:
                 name = split(self._resolve_target(f"pod/{name}", namespace), None)[1]

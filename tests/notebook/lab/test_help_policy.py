@@ -217,6 +217,7 @@ VIEWS = {
 #: The ways to request a diagnosis.
 REQUESTS = {
     "diagnose": lambda lab: attempt(lab.diagnose, "pod/big", verify=False),
+    "diagnose in the terminal": lambda lab: User(lab).type("diagnose pod/big"),
     "why in the terminal": lambda lab: User(lab).type("why pod/big"),
     "the inspector's tab": lambda lab: Inspection(lab).answer({"target": "pod/default/big", "what": "diagnosis"}),
 }

@@ -84,7 +84,7 @@ def test_an_exam_gives_no_hints(capsys):
     exam.reset()
     user, shell = User(exam.lab), make_shell()
     assert user.type("kubectl get pdos") == 'error: the server doesn\'t have a resource type "pdos"\n'
-    assert "why" not in user.type("help")
+    assert not re.search("why|diagnose", user.type("help"))
     shell.user_ns["lab"] = exam.lab
     shell.run_cell("kubectl get pdos")
     assert "did you mean" not in capsys.readouterr().err
@@ -143,7 +143,7 @@ def test_a_rejected_edit_names_the_field_and_its_line(user, old, new, field, mea
 
 def test_help_lists_commands_that_exist(user):
     listed = re.findall(r"^  ([a-z]+)", user.type("help"), re.MULTILINE)
-    assert {"kubectl", "why", "ssh"} <= set(listed)
+    assert {"kubectl", "diagnose", "ssh"} <= set(listed)
     assert "not found" not in user.type(f"type {' '.join(listed)}")
 
 
@@ -177,3 +177,12 @@ def test_why_prints_the_diagnosis_and_changes_nothing(lab, user):
     assert user.type("why deploy/cart") == expected
     assert re.fullmatch(r"why: .*nope.*\n1\n", user.type("why pod/nope; echo $?"))
     assert user.session.complete("why deployment ca", 17).candidates == ["cart"]
+    assert user.type("diagnose deploy/cart") == expected
+    assert re.fullmatch(r"diagnose: .*nope.*\n1\n", user.type("diagnose pod/nope; echo $?"))
+    assert user.type("diagnose -x").startswith("usage: diagnose [")
+    assert user.session.complete("diagnose deployment ca", 22).candidates == ["cart"]
+
+
+def test_a_script_named_diagnose_takes_precedence_over_the_builtin(user):
+    user.type("printf '#!/bin/sh\\necho mine $1\\n' > /usr/local/bin/diagnose; chmod +x /usr/local/bin/diagnose")
+    assert user.type("diagnose web") == "mine web\n"

@@ -67,15 +67,21 @@ class Faults(ConnectionFaults, Outages):
         self.paused: dict[str, None] = {}
 
     def fail_node(self, name: str) -> None:
-        """Cut a node's power. Its kubelet and containers stop immediately."""
+        """Cut a node's power. Its kubelet and containers stop immediately. The same as ``lab.fail_node``."""
         self._enter("fail_node", self._node(name))
 
     def recover_node(self, name: str) -> None:
-        """Boot a node that failed or was shut down. Its kubelet starts the Pods that are still bound to it."""
+        """Boot a node that failed or was shut down. The same as ``lab.recover_node``.
+
+        Its kubelet starts the Pods that are still bound to it.
+        """
         self._enter("recover_node", self._node(name))
 
     def shutdown_node(self, name: str) -> None:
-        """Shut a node down gracefully. Its kubelet terminates the Pods first, critical Pods last."""
+        """Shut a node down gracefully. The same as ``lab.shutdown_node``.
+
+        Its kubelet terminates the Pods first, critical Pods last.
+        """
         self._enter("shutdown_node", self._node(name))
 
     def write_manifest(self, node: str, file: str, text: str) -> None:

@@ -89,7 +89,7 @@ class ConnectionFaults:
         self._enter("lossy_link", *self._pair(one, other), loss)
 
     def restore_link(self, one: str, other: str) -> None:
-        """Repair the link between two nodes."""
+        """Repair the link between two nodes. ``mend_link`` is another name for it."""
         self._enter("mend_link", *self._ends(one, other))
 
     def slow_disk(self, machine: str, delay: str = "500ms") -> None:
@@ -111,7 +111,10 @@ class ConnectionFaults:
         self._enter("wipe_disk", self._master(machine))
 
     def repair_disk(self, machine: str) -> None:
-        """Repair the disk of a control plane node. If its etcd member lost its data, the member rejoins."""
+        """Repair the disk of a control plane node. If its etcd member lost its data, the member rejoins.
+
+        ``mend_disk`` is another name for it.
+        """
         self._enter("mend_disk", self._master(machine))
 
     mend_link, mend_disk = restore_link, repair_disk

@@ -35,6 +35,7 @@ class Outages:
         """Remove a node's route to another node's Pods, and keep the CNI plugin from restoring it.
 
         Requests between the two nodes' Pods fail in both directions, because responses need the route too.
+        ``take_route`` is another name for it.
 
         Args:
             machine: The node that loses the route.

@@ -1,4 +1,4 @@
-"""The commands that only a terminal's shell has: `help`, `history` and `why`."""
+"""The commands that only a terminal's shell has: `help`, `history` and `diagnose`."""
 
 from __future__ import annotations
 
@@ -16,11 +16,13 @@ from k8slab.programs.runtime.host_barrier import unconfined
 if TYPE_CHECKING:
     from k8slab.notebook.terminal.interactive.live_shell import LiveShell
 
-WHY_USAGE = N_("usage: why [KIND/NAME | URL [--from KIND/NAME]] [-n NAMESPACE], for example: why deployment/web")
-_WHY = "why KIND/NAME"
+_USAGE = N_(
+    "usage: {command} [KIND/NAME | URL [--from KIND/NAME]] [-n NAMESPACE], for example: {command} deployment/web"
+)
+_DIAGNOSE = "diagnose"
 _COMMANDS = {
     "kubectl, k": N_("work with the cluster; `kubectl --help` lists the commands"),
-    _WHY: N_("explain why an object or a URL does not work; `why` alone checks the cluster"),
+    _DIAGNOSE: N_("find what is wrong with the cluster, KIND/NAME or a URL; alias: `why`"),
     "ssh NODE": N_("log in to another node; `exit` returns"),
     "vi, nano, less": N_("edit and read files"),
     "systemctl": N_("manage this node's services; `journalctl` shows their logs"),
@@ -41,8 +43,8 @@ def show_help(shell: LiveShell, argv: list[str]) -> int:
 
 
 @unconfined
-def _help_text(has_why: bool) -> str:
-    commands = {name: text for name, text in _COMMANDS.items() if has_why or name != _WHY}
+def _help_text(gives_hints: bool) -> str:
+    commands = {name: text for name, text in _COMMANDS.items() if gives_hints or name != _DIAGNOSE}
     tables = ("".join(f"  {name:<16}{_(text)}\n" for name, text in rows.items()) for rows in (commands, _KEYS))
     title = _("This is a root shell on a simulated node. Nothing here reaches your computer.")
     return "\n".join([title + "\n", *tables])
@@ -60,28 +62,31 @@ def history(shell: LiveShell, argv: list[str]) -> int:
     return 0
 
 
-def why(shell: LiveShell, argv: list[str]) -> int:
-    """`why [KIND/NAME | URL [--from KIND/NAME]] [-n NAMESPACE]`: print `lab.diagnose`."""
-    code, text = shell.cursor.next("why", partial(_diagnose, shell, argv[1:]))
+def diagnose(shell: LiveShell, argv: list[str]) -> int:
+    """`diagnose [KIND/NAME | URL [--from KIND/NAME]] [-n NAMESPACE]`, or `why`: print `lab.diagnose`."""
+    # A course may install its own script with this name, which earlier releases ran.
+    if argv[0] == _DIAGNOSE and (script := shell.script_in_path(_DIAGNOSE)):
+        return shell.script(shell.path(script), [script, *argv[1:]])
+    code, text = shell.cursor.next("why", partial(_diagnose, shell, argv[0], argv[1:]))
     shell.write(text.rstrip("\n") + "\n", 2 if code else 1)
     return int(code)
 
 
 @unconfined
-def _diagnose(shell: LiveShell, words: list[str]) -> tuple[int, str]:
+def _diagnose(shell: LiveShell, command: str, words: list[str]) -> tuple[int, str]:
     lab: Any = shell.owner.console.lab
     flags, names = pflag.split(words, ("-n", "--namespace", "--from"))
     namespace = flags.pop("-n", flags.pop("--namespace", None))
     target, source = "/".join(names), flags.pop("--from", None)
     is_request = len(names) == 1 and is_url(target)
     if "" in (namespace, source) or flags or (not is_request and (source or target.count("/") != bool(names))):
-        return (0 if {"-h", "--help"} & set(flags) else 2), _(WHY_USAGE)
+        return (0 if {"-h", "--help"} & set(flags) else 2), _(_USAGE).format(command=command)
     if target and namespace is None:
         namespace = NodeSession(lab, shell, Caller(is_live=True)).for_reading().namespace
     try:
         return 0, str(lab.diagnose(target or None, namespace, source=source))
     except K8sLabError as error:
-        return 1, f"why: {translate_engine(str(error))}"
+        return 1, f"{command}: {translate_engine(str(error))}"
 
 
-BUILTIN_COMMANDS = {"help": show_help, "history": history, "why": why}
+BUILTIN_COMMANDS = {"help": show_help, "history": history, _DIAGNOSE: diagnose, "why": diagnose}

@@ -59,7 +59,7 @@ def _candidates(lab: Lab, shell: Shell, words: list[str], word: str) -> list[str
         return _starting(word, {*shell.builtins, *shell.aliases, *shell.functions, *installed})
     if words[0] in ("kubectl", "k") and shell.is_machine:
         return _kubectl(lab, shell, words[1:], word)
-    if words[0] == "why":
+    if words[0] in ("diagnose", "why"):
         return _kubectl(lab, shell, ["describe", *words[1:]], word)
     if words == ["ssh"]:
         user, at, _ = word.rpartition("@")
