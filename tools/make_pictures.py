@@ -29,13 +29,13 @@ from k8slab.course.structure.release import read_exercise, with_version
 from tests.browser.jupyter import CHROMIUM, FLAGS, PATIENT_ANYWIDGET, Notebook, Server, write_notebook
 from tests.browser.practice import Practice
 from tests.classroom.gradebook.serving import served
+from tools.readme_video import failed_node_gif
 
 DOCS = Path(__file__).parent.parent / "docs"
 IMAGES = DOCS / "images"
 GROUPS = (
     "animation",
     "dock",
-    "what_if",
     "dashboard",
     "workbench",
     "propose",
@@ -86,10 +86,10 @@ class Studio:
         _close(notebook)
 
     def dock(self) -> None:
-        """Save the whole window after the tutorial's first cells, and at the scheduler's step of their walkthrough."""
-        cells = [code for code, _ in _examples("tutorial.md")[:2]]
+        """Follow the tutorial, and save the window with the board, at the scheduler's step, and with the what-if."""
+        cells = [code for code, _ in _examples("tutorial.md")[:4]]
         notebook = self._open("tutorial", cells, 1366, 768)
-        notebook.run_cells(len(cells))
+        notebook.run_cells(2)
         page = notebook.page
         page.locator(".k8slab-docked canvas").first.wait_for()
         page.wait_for_timeout(4000)
@@ -99,18 +99,12 @@ class Studio:
             page.get_by_role("button", name="Next", exact=True).click()
         page.wait_for_timeout(4000)
         _save(page.screenshot(), "walkthrough")
-        _close(notebook)
-
-    def what_if(self) -> None:
-        """Save the README's walkthrough with a shorter toleration as its what-if."""
-        notebook = self._open("what-if", [_examples("../README.md")[0][0]], 1366, 768)
-        page, output = notebook.page, _run(notebook, 0)
-        output.get_by_role("button", name="Enlarge").click()
-        offer = page.get_by_role("button", name=re.compile("What if.*tolerationSeconds")).first
-        while not offer.is_visible():
-            page.keyboard.press("ArrowRight")
-            page.wait_for_timeout(2000)
-        offer.click()
+        page.get_by_role("button", name="Close", exact=True).click()
+        for index in (2, 3):
+            _run(notebook, index)
+        page.get_by_role("button", name="Step through").click()
+        page.locator("text", has_text="Wait 5m").click(force=True)
+        page.get_by_role("button", name=re.compile("What if.*tolerationSeconds")).first.click()
         page.get_by_role("button", name="Try 30").click()
         page.get_by_role("button", name="Pause").click()
         page.wait_for_timeout(3000)
@@ -234,10 +228,10 @@ class Studio:
             page.close()
 
     def animation(self) -> None:
-        """Save the video of the README's first example, with the call that the README names."""
+        """Save the video of the README's first example, followed by one what-if."""
         names: dict[str, Any] = {}
         exec(_examples("../README.md")[0][0], names)
-        names["lab"].export(IMAGES / "node-failure.gif", start="20s")
+        (IMAGES / "node-failure.gif").write_bytes(failed_node_gif(names["lab"]))
 
     def _practice(self, name: str, code: str) -> tuple[Notebook, Practice]:
         cells = ["%load_ext k8slab\nfrom k8slab.course import Exam, Incident", code]
