@@ -123,5 +123,5 @@ def is_running(wait: Activity, time: int) -> bool:
 
 
 def subject_of(obj: Any) -> Subject:
-    """Return the kind, namespace and name of an API object."""
-    return obj.kind, obj.metadata.namespace or "", obj.metadata.name
+    """Return the kind, namespace and name of an API object. One that was refused may have no name yet."""
+    return obj.kind, obj.metadata.namespace or "", obj.metadata.name or ""

@@ -89,17 +89,28 @@ def plain(value: Any) -> Any:
     return value if value is None or type(value) in (bool, int, float, str) else str(value)
 
 
+def is_object(value: Any) -> bool:
+    """Return whether a value is an API object. `etcdctl put` may have stored any bytes."""
+    return isinstance(getattr(value, "kind", None), str) and getattr(value, "metadata", None) is not None
+
+
+def is_secret_field(kind: str, path: str) -> bool:
+    """Return whether a field belongs to a Secret and may hold confidential data."""
+    return kind == "Secret" and not path.startswith(("metadata.name", "type", "immutable"))
+
+
 def _public(one: Reading, mask: Mask) -> Any:
-    if one.source is not None and one.source.kind == "Secret" and not one.path.startswith(("metadata.name", "type")):
+    if one.source is not None and is_secret_field(one.source.kind, one.path):
         return MASK
-    return _masked(plain(one.value), mask)
+    return masked_value(plain(one.value), mask)
 
 
-def _masked(value: Any, mask: Mask) -> Any:
+def masked_value(value: Any, mask: Mask) -> Any:
+    """Return plain data with each of its strings masked."""
     if isinstance(value, dict):
-        return {key: _masked(item, mask) for key, item in value.items()}
+        return {key: masked_value(item, mask) for key, item in value.items()}
     if isinstance(value, list):
-        return [_masked(item, mask) for item in value]
+        return [masked_value(item, mask) for item in value]
     return mask(value) if isinstance(value, str) else value
 
 
@@ -116,13 +127,9 @@ def _value(decision: Decision, name: str, mask: Mask) -> Any:
 
 
 def _listed(values: list[Any], style: str, mask: Mask) -> str:
-    if all(map(_is_object, values)):
+    if all(map(is_object, values)):
         return objects_name(dict.fromkeys(map(subject_of, values)))
     return listed(_text(value, style, mask) for value in values)
-
-
-def _is_object(value: Any) -> bool:
-    return hasattr(value, "kind") and getattr(value, "metadata", None) is not None
 
 
 def _text(value: Any, style: str, mask: Mask) -> str:

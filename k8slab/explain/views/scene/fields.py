@@ -8,11 +8,11 @@ from itertools import accumulate, islice
 from typing import Any
 
 from k8slab.base.i18n import _
-from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.activity import Subject, subject_of
 from k8slab.explain.analysis.fields import field, steps
 from k8slab.explain.views.scene.model import Chip, Tone
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.scene.past import Past
 from k8slab.explain.walkthrough.model import REPEAT
 from k8slab.explain.walkthrough.reasons import Reading, readings
 from k8slab.explain.walkthrough.targets import field_target

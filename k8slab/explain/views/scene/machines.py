@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from k8slab.base.i18n import _
-from k8slab.base.sim.activity import HOLD, Activity, Subject
+from k8slab.base.sim.activity import HOLD, Activity, Subject, subject_of
 from k8slab.engine.cluster.faults.power import power_changes
 from k8slab.engine.kubelet.pod.steps import EXITED
 from k8slab.explain.views.scene.model import Container, Tone
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.scene.past import Past
 from k8slab.explain.walkthrough.model import FAULT, KUBELET
 
 #: What a kubelet records when it changes a container.

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.activity import Subject, subject_of
 from k8slab.engine.cluster.faults.fault_table import Kind, fault_of
 from k8slab.explain.analysis.graph import named_by
-from k8slab.explain.views.scene.past import Past, is_object, subject_of
+from k8slab.explain.views.scene.past import Past
 from k8slab.explain.walkthrough.folding import first_round
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, Entry, Occurrence, Walkthrough
-from k8slab.explain.walkthrough.reasons import readings
+from k8slab.explain.walkthrough.reasons import is_object, readings
 
 _NODE_PARAMETERS = (Kind.NODE, Kind.LINK_END, Kind.LINK_ENDS, Kind.CONTROL_PLANE_NODE, Kind.INSTANCE)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.activity import Subject, subject_of
 from k8slab.explain.analysis.graph import selector_of
 from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES
 from k8slab.explain.views.scene import paths
@@ -18,7 +18,6 @@ from k8slab.explain.views.scene.model import (
 )
 from k8slab.explain.views.scene.moments import Moment
 from k8slab.explain.views.scene.pages import Chosen
-from k8slab.explain.views.scene.past import subject_of
 from k8slab.explain.views.scene.story import Story
 from k8slab.explain.views.scene.verdicts import lack_of_room, verdicts
 from k8slab.explain.views.state import roles

@@ -8,11 +8,11 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any
 
-from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.activity import Subject, subject_of
 from k8slab.explain.analysis.graph import CLUSTER_SCOPED, named_by, selector_of
 from k8slab.explain.views.board.cells import SYSTEM_NAMESPACES
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.scene.past import Past
 from k8slab.explain.walkthrough.model import FAULT, REPEAT, USER
 
 #: With more cards than this, or more in one column, equal objects are stacked.

@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.base.sim.activity import Subject
+from k8slab.base.sim.activity import Subject, subject_of
 from k8slab.explain.analysis.secret_masking import MASK, SecretMask
-from k8slab.explain.walkthrough.reasons import plain
+from k8slab.explain.walkthrough.reasons import is_object, is_secret_field, masked_value, plain
 from k8slab.kube.api.scheme import NoMatch
 from k8slab.kube.apiserver.registry.endpoint import storage_prefix
 
@@ -22,16 +22,6 @@ class Privacy(NamedTuple):
     text: Callable[[str], str] = str
     value: Callable[[str, Any], Any] = lambda _path, value: value
     includes: Callable[[Subject], bool] = lambda _subject: True
-
-
-def subject_of(obj: Any) -> Subject:
-    """Return an object's kind, namespace and name. One that was refused may have no name yet."""
-    return obj.kind, obj.metadata.namespace or "", obj.metadata.name or ""
-
-
-def is_object(value: Any) -> bool:
-    """Return whether a value is an API object. `etcdctl put` may have stored any bytes."""
-    return isinstance(getattr(value, "kind", None), str) and getattr(value, "metadata", None) is not None
 
 
 class Past:
@@ -79,16 +69,9 @@ class Past:
 
     def value(self, kind: str, path: str, value: Any) -> Any:
         """Return a field's value as plain data that a picture may show."""
-        if kind == "Secret" and value is not None and not path.startswith(("metadata.name", "type", "immutable")):
+        if value is not None and is_secret_field(kind, path):
             return MASK
-        return self._without_secrets(self.privacy.value(path, plain(value)))
-
-    def _without_secrets(self, value: Any) -> Any:
-        if isinstance(value, dict):
-            return {key: self._without_secrets(item) for key, item in value.items()}
-        if isinstance(value, list):
-            return [self._without_secrets(item) for item in value]
-        return self._secrets.log(value) if isinstance(value, str) else value
+        return masked_value(self.privacy.value(path, plain(value)), self._secrets.log)
 
     def _stored(self, subject: Subject, revision: int) -> Any:
         prefix = self._prefix(*subject[:2])

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.explain.views.scene import paths
 from k8slab.explain.views.scene.model import Card, Chip, Prompt
 from k8slab.explain.views.scene.pages import Chosen
-from k8slab.explain.views.scene.past import subject_of
 from k8slab.explain.views.scene.story import Story
 from k8slab.explain.views.scene.verdicts import placements
 from k8slab.explain.views.walkthrough import questions_of

@@ -7,13 +7,13 @@ from collections import Counter
 from typing import Any
 
 from k8slab.base.i18n import _, translate_engine
-from k8slab.base.sim.activity import HOLD
+from k8slab.base.sim.activity import HOLD, subject_of
 from k8slab.engine.scheduler.explanation import Explanation, NodeVerdict, explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.analysis.fields import field
 from k8slab.explain.views.scene.model import MAX_MACHINES, Bar, Tone, Verdict
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.past import Past, subject_of
+from k8slab.explain.views.scene.past import Past
 from k8slab.explain.views.state import roles
 from k8slab.explain.views.walkthrough import without_hash
 from k8slab.explain.walkthrough.model import SCHEDULER

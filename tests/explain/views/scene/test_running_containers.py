@@ -2,10 +2,11 @@
 
 import pytest
 
+from k8slab.base.sim.activity import subject_of
 from k8slab.engine.kubelet.pod.container import RUNNING
 from k8slab.explain.views.scene.machines import Runtime
 from k8slab.explain.views.scene.moments import Moment
-from k8slab.explain.views.scene.past import Past, Privacy, subject_of
+from k8slab.explain.views.scene.past import Past, Privacy
 from tests.explain.walkthrough.rules.sequences import Sequence
 from tests.tiers import thorough_except
 
