@@ -9,8 +9,9 @@ from k8slab.explain.views.frame import Svg, fit, text_width, wrap
 from k8slab.explain.views.icons import draw_icon
 from k8slab.explain.views.map import picture
 from k8slab.explain.views.map.kinds import ICONS, TINTS
-from k8slab.explain.views.map.layout import Geometry, Grid, Rect
+from k8slab.explain.views.map.layout import Geometry, Grid
 from k8slab.explain.views.map.model import BROKEN, IDLE, Card, Map
+from k8slab.explain.views.rectangle import Rect
 from k8slab.explain.views.short_names import shorten_name
 from k8slab.explain.views.state import pod_state
 from k8slab.explain.views.svg_page import SvgPage

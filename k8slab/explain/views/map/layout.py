@@ -13,6 +13,7 @@ from typing import NamedTuple
 from k8slab.explain.analysis.graph import Key
 from k8slab.explain.views.map.kinds import ENTRY, SELECTING, USED, VOLUME, WORKLOAD
 from k8slab.explain.views.map.model import Card, Link, Map
+from k8slab.explain.views.rectangle import Rect
 
 #: The widths in pixels from which the map has room for four and for five columns.
 _FOUR_COLUMNS, _FIVE_COLUMNS = 640, 860
@@ -36,25 +37,6 @@ class Cell(NamedTuple):
     group: Group
     column: int
     row: int
-
-
-class Rect(NamedTuple):
-    """A rectangle in pixels."""
-
-    x: float
-    y: float
-    width: float
-    height: float
-
-    @property
-    def right(self) -> float:
-        """The x coordinate of the right edge."""
-        return self.x + self.width
-
-    @property
-    def middle(self) -> float:
-        """The y coordinate of the centre."""
-        return self.y + self.height / 2
 
 
 class Grid:

@@ -17,9 +17,10 @@ from k8slab.explain.views.icons import draw_icon
 from k8slab.explain.views.interactive import choose
 from k8slab.explain.views.map.highlight import Highlight, object_id
 from k8slab.explain.views.map.kinds import ICONS, TINTS, WORKLOAD
-from k8slab.explain.views.map.layout import Geometry, Group, Point, Rect
+from k8slab.explain.views.map.layout import Geometry, Group, Point
 from k8slab.explain.views.map.model import BROKEN, PODS, Card, Link, Map
 from k8slab.explain.views.panel import div, line, span
+from k8slab.explain.views.rectangle import Rect
 from k8slab.explain.views.short_names import shorten_name
 from k8slab.explain.views.state import RUNNING, STATES, SUCCEEDED, pod_state
 from k8slab.explain.views.theme import MONO

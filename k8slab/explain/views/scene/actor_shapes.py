@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from k8slab.explain.views.scene.canvas import Box, Canvas
+from k8slab.explain.views.rectangle import Rect
+from k8slab.explain.views.scene.canvas import Canvas
 from k8slab.explain.views.scene.model import Actor, Tone
 from k8slab.explain.views.scene.text import LINE, wrapped
 
@@ -15,12 +16,12 @@ def actor_height(actor: Actor, width: float) -> float:
     return max(lines * _PITCH + 7, 32)
 
 
-def actor_radius(box: Box) -> float:
+def actor_radius(box: Rect) -> float:
     """Return the radius of an actor's corners."""
     return min(box.height / 2, 20)
 
 
-def draw_actor(canvas: Canvas, key: str, actor: Actor, box: Box, tone: Tone | None) -> None:
+def draw_actor(canvas: Canvas, key: str, actor: Actor, box: Rect, tone: Tone | None) -> None:
     """Draw an actor. One that acts is filled with the ``tone`` of its step."""
     fill, ink, detail = (tone.value, "card", "card") if tone else ("card", "ink", "muted")
     canvas.rect(f"{key}/box", box, fill, fill if tone else "line", radius=actor_radius(box), target=actor.target)

@@ -4,38 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import Any
 
+from k8slab.explain.views.rectangle import Rect
 from k8slab.explain.views.scene.shapes import Phase, Shape
 from k8slab.explain.views.scene.svg import Point
 from k8slab.explain.views.scene.text import LINE, SIZE, width_of, wrapped
 
 #: The opacity with which a colour becomes a background for text.
 TINT = 0.13
-
-
-class Box(NamedTuple):
-    """A rectangle."""
-
-    x: float
-    y: float
-    width: float
-    height: float
-
-    @property
-    def right(self) -> float:
-        """The right edge."""
-        return self.x + self.width
-
-    @property
-    def bottom(self) -> float:
-        """The bottom edge."""
-        return self.y + self.height
-
-    @property
-    def middle(self) -> float:
-        """The height of the centre."""
-        return self.y + self.height / 2
 
 
 class Canvas:
@@ -46,17 +23,17 @@ class Canvas:
         self._key = key
         self._motion: dict[str, Any] = {"phase": phase, "origin": (round(origin[0]), round(origin[1]))}
 
-    def rect(self, key: str, box: Box, fill: str = "none", stroke: str = "none", **more: Any) -> None:
+    def rect(self, key: str, box: Rect, fill: str = "none", stroke: str = "none", **more: Any) -> None:
         """Add a rectangle. ``more`` are other attributes of `Shape`."""
         x, y, width, height = (round(one, 1) for one in box)
         self.shapes.append(Shape(self._key + key, "rect", x, y, width, height, fill, stroke, **self._motion, **more))
 
     def dot(self, key: str, centre: Point, radius: float, fill: str, stroke: str = "none", **more: Any) -> None:
         """Add a circle."""
-        box = Box(centre[0] - radius, centre[1] - radius, 2 * radius, 2 * radius)
+        box = Rect(centre[0] - radius, centre[1] - radius, 2 * radius, 2 * radius)
         self.rect(key, box, fill, stroke, radius=radius, **more)
 
-    def arc(self, key: str, box: Box, stroke: str, share: float, line: float) -> None:
+    def arc(self, key: str, box: Rect, stroke: str, share: float, line: float) -> None:
         """Add a part of a circle."""
         x, y, width, height = (round(one, 1) for one in box)
         style: dict[str, Any] = {"stroke": stroke, "line": line, "share": round(share, 3)}
@@ -81,7 +58,7 @@ class Canvas:
         return width
 
     def paragraph(
-        self, key: str, box: Box, text: str, fill: str = "ink", align: float = 0, most: int = 2, **more: Any
+        self, key: str, box: Rect, text: str, fill: str = "ink", align: float = 0, most: int = 2, **more: Any
     ) -> float:
         """Add a text that wraps within a box's width, and return its height. One that is cut gets a tooltip."""
         lines = wrapped(text, box.width, most, more.get("size", SIZE), more.get("is_bold", False))

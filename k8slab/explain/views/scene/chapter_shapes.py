@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from k8slab.explain.views.scene.canvas import Box, Canvas
+from k8slab.explain.views.rectangle import Rect
+from k8slab.explain.views.scene.canvas import Canvas
 from k8slab.explain.views.scene.model import Storyboard, Tone
 from k8slab.explain.views.scene.shapes import CHAPTER_KEY, Phase, Shape
 
@@ -11,7 +12,7 @@ HEIGHT = 62
 _TITLE_WIDTH = 96
 
 
-def draw_chapters(story: Storyboard, index: int, count: int, area: Box) -> list[Shape]:
+def draw_chapters(story: Storyboard, index: int, count: int, area: Rect) -> list[Shape]:
     """Return the bar for one of ``count`` steps. Within a chapter, the line advances with each step."""
     canvas, chapters = Canvas(CHAPTER_KEY, Phase.WATCH), story.chapters
     if not chapters:
@@ -24,8 +25,8 @@ def draw_chapters(story: Storyboard, index: int, count: int, area: Box) -> list[
         1 if has_ended else (index - chapters[present].start) / (chapters[present].end - chapters[present].start)
     )
     left, length = area.x + pitch / 2, pitch * (len(stops) - 1)
-    canvas.rect("track", Box(left, y - 1.5, length, 3), "line")
-    canvas.rect("done", Box(left, y - 1.5, min(pitch * done, length), 3), "ink")
+    canvas.rect("track", Rect(left, y - 1.5, length, 3), "line")
+    canvas.rect("done", Rect(left, y - 1.5, min(pitch * done, length), 3), "ink")
     for number, (title, step) in enumerate(stops):
         is_outcome, x = number == len(chapters), left + number * pitch
         is_lit = has_ended if is_outcome else number == present
@@ -36,11 +37,11 @@ def draw_chapters(story: Storyboard, index: int, count: int, area: Box) -> list[
             f"{number}/dot", (x, y), radius, fill, "faint" if fill == "card" else fill, line=1.5, step=step, title=title
         )
         if pitch >= _TITLE_WIDTH:
-            room = Box(x - pitch / 2 + 4, y + 13, pitch - 8, 0)
+            room = Rect(x - pitch / 2 + 4, y + 13, pitch - 8, 0)
             canvas.paragraph(
                 f"{number}/", room, title, colour if is_lit else "muted", 0.5, is_bold=is_lit or is_outcome, step=step
             )
         elif is_lit:
-            room = Box(area.x + 4, y + 13 + 18 * is_outcome, area.width - 8, 0)
+            room = Rect(area.x + 4, y + 13 + 18 * is_outcome, area.width - 8, 0)
             canvas.paragraph(f"{number}/", room, title, colour, number / max(len(stops) - 1, 1), 1, is_bold=True)
     return canvas.shapes

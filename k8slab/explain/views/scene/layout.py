@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from k8slab.base.i18n import _, ngettext
+from k8slab.explain.views.rectangle import Rect
 from k8slab.explain.views.scene import chapter_shapes
 from k8slab.explain.views.scene.actor_shapes import draw_actor
-from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
+from k8slab.explain.views.scene.canvas import TINT, Canvas
 from k8slab.explain.views.scene.card_shapes import HIGHLIGHT, draw_card, draw_chips
 from k8slab.explain.views.scene.model import Page, Step, Storyboard, Tone
 from k8slab.explain.views.scene.places import FORMS, HEADING, LABELS, STUB, Places
@@ -24,7 +25,7 @@ def lay_out(story: Storyboard, form: Form) -> Drawing:
     width = FORMS[form].width
     pages = [(page, FORMS[form](page)) for page in story.pages]
     height = math.ceil(max((places.height for _page, places in pages), default=0))
-    bar, count = Box(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
+    bar, count = Rect(4, height, width - 8, chapter_shapes.HEIGHT), sum(len(page.steps) for page in story.pages)
     steps: list[list[Shape]] = []
     focus, needed, frames = [], [], {}
     for page, places in pages:
@@ -49,7 +50,7 @@ class _Picture:
         self._path, self._actor = step.path, places.actors[step.path.actor]
         self._is_wide = places.is_wide
         #: The bounds of the cards in this step.
-        self._drawn: dict[str, Box] = {}
+        self._drawn: dict[str, Rect] = {}
 
     def shapes(self) -> list[Shape]:
         """Return the shapes from back to front."""
@@ -99,15 +100,15 @@ class _Picture:
             canvas.text("remark", right + 12, top, step.remark, "muted")
             self._legend(canvas, store.right - 110)
         else:
-            canvas.paragraph("remark", Box(100, 8, 180, 0), step.remark, "muted", 1, 1)
+            canvas.paragraph("remark", Rect(100, 8, 180, 0), step.remark, "muted", 1, 1)
         return canvas.shapes
 
     def _legend(self, canvas: Canvas, right: float) -> None:
         entries = (_("changed field"), Tone.ACTIVE.value, 2 * TINT, "none"), (_("deciding field"), *HIGHLIGHT)
         for number, (text, fill, opacity, edge) in enumerate(entries):
             right -= canvas.text(f"legend{number}", right, 8, text, "muted", 1) + 24
-            canvas.rect(f"legend{number}/fill", Box(right, 10, 18, 13), fill, radius=4, opacity=opacity)
-            canvas.rect(f"legend{number}/edge", Box(right, 10, 18, 13), stroke=edge, radius=4)
+            canvas.rect(f"legend{number}/fill", Rect(right, 10, 18, 13), fill, radius=4, opacity=opacity)
+            canvas.rect(f"legend{number}/edge", Rect(right, 10, 18, 13), stroke=edge, radius=4)
             right -= 16
 
     def _cards(self) -> Iterator[Shape]:
@@ -146,7 +147,7 @@ class _Picture:
         canvas.rect(
             "box", box, "card", Tone.BAD.value if problem else "line", radius=10, title=f"Service {requests.service}"
         )
-        inner = Box(box.x + 3, box.y + (4 if problem else 13), box.width - 6, 0)
+        inner = Rect(box.x + 3, box.y + (4 if problem else 13), box.width - 6, 0)
         title = _("Requests to {service}").format(service=requests.service)
         if requests.is_only_new:
             title = _("New connections")
@@ -181,7 +182,7 @@ class _Picture:
         path, places, actor, colour = self._path, self._places, self._actor, self._path.tone.value
         # The keys differ in each step, so that an arrow is drawn anew even if its route is the same.
         watch, act = (Canvas(f"path/{self._number % 2}/{phase}/", phase) for phase in (Phase.WATCH, Phase.ACT))
-        label = Box(actor.right + 7, 0, LABELS - 4, 0)
+        label = Rect(actor.right + 7, 0, LABELS - 4, 0)
         if path.watched:
             watch.line("line", places.watch(path.watched, actor), colour, 1.5, has_arrow=True, is_dashed=True)
             watch.text("label", label.x, actor.middle - STUB - 21, f"1. {path.watch}", colour)

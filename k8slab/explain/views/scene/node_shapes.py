@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from k8slab.base.i18n import _, ngettext
-from k8slab.explain.views.scene.canvas import TINT, Box, Canvas
+from k8slab.explain.views.rectangle import Rect
+from k8slab.explain.views.scene.canvas import TINT, Canvas
 from k8slab.explain.views.scene.card_shapes import HIGHLIGHT
 from k8slab.explain.views.scene.model import Bar, Machine, NodePod, Page, Tone
 from k8slab.explain.views.scene.shapes import Shape
@@ -37,40 +38,40 @@ class NodeLayout:
         self._has_squares = most > self._across * _MAX_ROWS
         if self._has_squares:
             self._across, self._pod_width = int((self._inner + _GAP) // (_SQUARE + _GAP)), _SQUARE
-        sample = Box(0, 0, self._pod_width, 0)
+        sample = Rect(0, 0, self._pod_width, 0)
         heights = (_pod_texts(Canvas(), pod, sample) for pod in dict.fromkeys(pods))
         self._pod_height = _SQUARE if self._has_squares else max(heights, default=0)
         self._title = max((width_of(one.name, 16, True) for one in machines), default=0) + 16
         # Verdicts and notes go between the name and the kubelet if they all fit there, and else below the Pods.
-        beside = self._beside_name(Box(0, 0, width, 0))
+        beside = self._beside_name(Rect(0, 0, width, 0))
         self._is_beside = beside.width > 100 and self._notes_height(machines, beside) <= _TITLE + 2
-        self._notes = 0 if self._is_beside else self._notes_height(machines, Box(0, 0, self._inner - 4, 0))
+        self._notes = 0 if self._is_beside else self._notes_height(machines, Rect(0, 0, self._inner - 4, 0))
         rows = min(-(-most // self._across), _MAX_ROWS)
         self._pods_height = rows * (self._pod_height + _GAP)
         self.height = _TITLE + max(self._pods_height + self._notes, LINE + _GAP) + 2
 
-    def _beside_name(self, node: Box) -> Box:
+    def _beside_name(self, node: Rect) -> Rect:
         left = node.x + _PADDING + self._title
-        return Box(left, node.y + 10, kubelet_box(node).x - 14 - left, 0)
+        return Rect(left, node.y + 10, kubelet_box(node).x - 14 - left, 0)
 
-    def _notes_height(self, machines: list[Machine], area: Box) -> float:
+    def _notes_height(self, machines: list[Machine], area: Rect) -> float:
         return max((self._draw_notes(Canvas(), one, area, 0) for one in machines), default=0)
 
-    def entry(self, node: Box, pod: Box | None) -> float:
+    def entry(self, node: Rect, pod: Rect | None) -> float:
         """Return where a line from below ends: at the Pod if nothing is in the way, and else at the node."""
         return pod.bottom if pod and node.bottom - pod.bottom < 2 * _GAP else node.bottom
 
-    def pod_box(self, step: int, node: Box, pod: str) -> Box | None:
+    def pod_box(self, step: int, node: Rect, pod: str) -> Rect | None:
         """Return the place of a Pod, or None if it is only counted."""
         slot = self._slots[step].get(pod)
         if slot is None or slot >= self._across * _MAX_ROWS:
             return None
         row, column = divmod(slot, self._across)
         x, y = node.x + _PADDING + column * (self._pod_width + _GAP), node.y + _TITLE + row * (self._pod_height + _GAP)
-        return Box(x, y, self._pod_width, self._pod_height)
+        return Rect(x, y, self._pod_width, self._pod_height)
 
     def draw(
-        self, step: int, key: str, machine: Machine, box: Box, outline: Tone | None, cards: Mapping[str, Box]
+        self, step: int, key: str, machine: Machine, box: Rect, outline: Tone | None, cards: Mapping[str, Rect]
     ) -> list[Shape]:
         """Return the shapes of one node. A new Pod moves in from its card."""
         canvas = Canvas(f"node/{key}/")
@@ -79,7 +80,7 @@ class NodeLayout:
         target = node_target(machine.name)
         canvas.rect("box", box, "off" if machine.is_off else "card", stroke, line=line, radius=12, target=target)
         pill = kubelet_box(box)
-        title = Box(box.x + _PADDING + 2, box.y + 9, pill.x - box.x - _PADDING - 6, 0)
+        title = Rect(box.x + _PADDING + 2, box.y + 9, pill.x - box.x - _PADDING - 6, 0)
         size = 16 if width_of(machine.name, 16, True) <= title.width else 14
         canvas.paragraph(
             "name", title, machine.name, "on-dark" if machine.is_off else "ink", 0, 1, size=size, is_bold=True
@@ -89,11 +90,11 @@ class NodeLayout:
         canvas.rect("kubelet", pill, fill, "none" if is_lit else "faint", radius=11, is_dashed=machine.is_off)
         canvas.text("kubelet/name", pill.x + pill.width / 2, pill.y + 3, "kubelet", ink, 0.5)
         if machine.is_off:
-            area = Box(title.x, box.y + _TITLE + 2, self._inner, 0)
+            area = Rect(title.x, box.y + _TITLE + 2, self._inner, 0)
             canvas.paragraph("off", area, _("No power. Nothing runs here."), "on-dark", most=1)
             return canvas.shapes
         places = [(pod, self.pod_box(step, box, pod.key)) for pod in machine.pods]
-        below = Box(title.x, box.y + _TITLE + self._pods_height + 2, self._inner - 4, 0)
+        below = Rect(title.x, box.y + _TITLE + self._pods_height + 2, self._inner - 4, 0)
         notes = self._beside_name(box) if self._is_beside else below
         self._draw_notes(canvas, machine, notes, sum(place is None for _pod, place in places))
         for pod, place in places:
@@ -101,7 +102,7 @@ class NodeLayout:
             canvas.shapes += self._draw_pod(pod, place, cards.get(pod.card) if is_new else None) if place else []
         return canvas.shapes
 
-    def _draw_pod(self, pod: NodePod, box: Box, card: Box | None) -> list[Shape]:
+    def _draw_pod(self, pod: NodePod, box: Rect, card: Rect | None) -> list[Shape]:
         canvas = Canvas(f"pod/{pod.key}/", origin=(card.x - box.x, card.y - box.y) if card else (0, 0))
         stroke, line = (Tone.ACTIVE.value, 2.5) if pod.is_changed else (pod.tone.value, 1)
         if self._has_squares:
@@ -115,14 +116,14 @@ class NodeLayout:
         _pod_texts(canvas, pod, box)
         return canvas.shapes
 
-    def _draw_notes(self, canvas: Canvas, machine: Machine, area: Box, hidden: int) -> float:
+    def _draw_notes(self, canvas: Canvas, machine: Machine, area: Rect, hidden: int) -> float:
         """Draw a verdict, a fault or the number of other Pods, and return their height."""
         verdict, count = machine.verdict, machine.others + hidden
         if verdict and verdict.bars:
             across = 2 if area.width >= _TWO_BARS and verdict.bars[1:] else 1
             width, height = (area.width + 14) / across - 14, 0.0
             for number, bar in enumerate(verdict.bars):
-                place = Box(area.x + number % across * (width + 14), area.y - 6 + height * (across == 1), width, 0)
+                place = Rect(area.x + number % across * (width + 14), area.y - 6 + height * (across == 1), width, 0)
                 height = place.y + 6 - area.y + _bar(canvas, f"bar{number}/", bar, place)
             return height
         if verdict:
@@ -137,9 +138,9 @@ class NodeLayout:
         return 0
 
 
-def kubelet_box(node: Box) -> Box:
+def kubelet_box(node: Rect) -> Rect:
     """Return the place of a node's kubelet."""
-    return Box(node.right - _PADDING - 64, node.y + 7, 64, 22)
+    return Rect(node.right - _PADDING - 64, node.y + 7, 64, 22)
 
 
 def _slots(page: Page) -> Iterator[dict[str, int]]:
@@ -158,10 +159,10 @@ def _texts(pod: NodePod) -> list[str]:
     return [pod.name, *(one.text for one in pod.containers)]
 
 
-def _pod_texts(canvas: Canvas, pod: NodePod, box: Box) -> float:
+def _pod_texts(canvas: Canvas, pod: NodePod, box: Rect) -> float:
     """Draw a Pod's name and containers, and return the height that they need."""
     y = box.y + 5
-    y += canvas.paragraph("name", Box(box.x + 8, y, box.width - 16, 0), pod.name, pod.tone.value, is_bold=True) + 1
+    y += canvas.paragraph("name", Rect(box.x + 8, y, box.width - 16, 0), pod.name, pod.tone.value, is_bold=True) + 1
     # Containers that are in trouble come first, if not all fit.
     shown = (
         sorted(pod.containers, key=lambda one: one.tone != Tone.BAD)
@@ -172,19 +173,19 @@ def _pod_texts(canvas: Canvas, pod: NodePod, box: Box) -> float:
         fill = one.tone.value if one.is_running else "card"
         canvas.dot(f"container{number}", (box.x + 13, y + 8), 4.5, fill, one.tone.value, line=1.5)
         ink = "ink" if one.tone == Tone.GOOD else one.tone.value
-        y += canvas.paragraph(f"container{number}/", Box(box.x + 23, y, box.width - 27, 0), one.text, ink, most=4)
+        y += canvas.paragraph(f"container{number}/", Rect(box.x + 23, y, box.width - 27, 0), one.text, ink, most=4)
     return y + 4 - box.y
 
 
-def _bar(canvas: Canvas, key: str, bar: Bar, area: Box) -> float:
+def _bar(canvas: Canvas, key: str, bar: Bar, area: Rect) -> float:
     """Draw a bar below its text, and return their height. What a Pod asks for is highlighted as a deciding field."""
     y = area.y + canvas.paragraph(key + "text", area, bar.text, bar.tone.value, is_bold=bar.tone != Tone.PLAIN) + 1
-    canvas.rect(key + "track", Box(area.x, y, area.width * bar.limit, 9), "track", radius=3)
+    canvas.rect(key + "track", Rect(area.x, y, area.width * bar.limit, 9), "track", radius=3)
     canvas.rect(
-        key + "taken", Box(area.x, y, area.width * bar.taken, 9), "faint" if bar.wanted else bar.tone.value, radius=3
+        key + "taken", Rect(area.x, y, area.width * bar.taken, 9), "faint" if bar.wanted else bar.tone.value, radius=3
     )
     if bar.wanted:
-        wanted = Box(area.x + area.width * bar.taken, y, max(area.width * bar.wanted, 3), 9)
+        wanted = Rect(area.x + area.width * bar.taken, y, max(area.width * bar.wanted, 3), 9)
         canvas.rect(
             key + "wanted", wanted, HIGHLIGHT[0], bar.tone.value, line=1.5, radius=3, is_dashed=bar.tone == Tone.BAD
         )

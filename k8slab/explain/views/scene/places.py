@@ -8,8 +8,9 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Mapping
 
+from k8slab.explain.views.rectangle import Rect
 from k8slab.explain.views.scene.actor_shapes import actor_height
-from k8slab.explain.views.scene.canvas import Box, Canvas
+from k8slab.explain.views.scene.canvas import Canvas
 from k8slab.explain.views.scene.card_shapes import draw_card, draw_chips
 from k8slab.explain.views.scene.model import Link, Page
 from k8slab.explain.views.scene.node_shapes import NodeLayout
@@ -37,14 +38,14 @@ class Places(ABC):
     #: Whether there is room for all actors, and for a legend.
     is_wide = False
     height: float
-    actors: dict[str, Box]
-    cards: dict[str, Box]
-    machines: dict[str, Box]
-    store: Box
-    settings: Box
-    requests: Box
+    actors: dict[str, Rect]
+    cards: dict[str, Rect]
+    machines: dict[str, Rect]
+    store: Rect
+    settings: Rect
+    requests: Rect
     nodes: NodeLayout
-    nodes_heading: Box
+    nodes_heading: Rect
 
     def __init__(self, page: Page) -> None:
         self._page = page
@@ -53,31 +54,31 @@ class Places(ABC):
         self._has_requests = any(step.requests for step in page.steps)
 
     @abstractmethod
-    def watch(self, card: str, actor: Box) -> list[Point]:
+    def watch(self, card: str, actor: Rect) -> list[Point]:
         """Return the route from a card to the actor."""
 
     @abstractmethod
-    def act(self, actor: Box, card: str) -> list[Point]:
+    def act(self, actor: Rect, card: str) -> list[Point]:
         """Return the route from the actor to a card."""
 
     @abstractmethod
-    def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
+    def act_on_node(self, actor: Rect, machine: str, pod: Rect | None) -> list[Point]:
         """Return the route from the actor to a Pod on a node, or else to the node."""
 
     @abstractmethod
-    def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
+    def link(self, link: Link, drawn: Mapping[str, Rect]) -> list[Point]:
         """Return the route between two cards, which have these bounds."""
 
     @abstractmethod
-    def request(self, node: Box, pod: Box | None) -> list[Point]:
+    def request(self, node: Rect, pod: Rect | None) -> list[Point]:
         """Return the route of requests to a Pod, or else to its node."""
 
     def _card_height(self, key: str, width: float) -> float:
         cards = (step.cards[key] for step in self._page.steps if key in step.cards)
-        return max(draw_card(Canvas(), card, Box(0, 0, width, 0)).height + 5 * card.is_stack for card in cards)
+        return max(draw_card(Canvas(), card, Rect(0, 0, width, 0)).height + 5 * card.is_stack for card in cards)
 
     def _settings_height(self, width: float) -> float:
-        return max(draw_chips(Canvas(), step.settings, Box(0, 0, width, 0)) for step in self._page.steps)
+        return max(draw_chips(Canvas(), step.settings, Rect(0, 0, width, 0)) for step in self._page.steps)
 
     def _actor_height(self, key: str, width: float) -> float:
         actors = {self._page.actors[key], *(step.actor for step in self._page.steps if step.path.actor == key)}
@@ -95,28 +96,28 @@ class _Wide(Places):
         left, top = self._MARGIN + self._ACTOR + LABELS + 20, HEADING + 4
         self.actors, y = {}, float(top)
         for key in page.actors:
-            self.actors[key] = Box(self._MARGIN, y, self._ACTOR, self._actor_height(key, self._ACTOR))
+            self.actors[key] = Rect(self._MARGIN, y, self._ACTOR, self._actor_height(key, self._ACTOR))
             y = self.actors[key].bottom + 6
         room = self.width - self._MARGIN - left
         count = max(len(page.machines), 1)
         node_width = (room + 12) / max(count, 2) - 12
         self.nodes = NodeLayout(page, node_width)
-        self.settings = Box(
+        self.settings = Rect(
             self._MARGIN, y + 4, self._ACTOR + LABELS - 4, self._settings_height(self._ACTOR + LABELS - 4)
         )
         # The actors may reach down beside the nodes, as far as the source of requests.
         beside = self.settings.bottom + 8 + _REQUESTS * self._has_requests - HEADING - 8 - self.nodes.height
-        self._place_cards(Box(left, top, room, max(beside - top, 200)))
-        self.nodes_heading = Box(left, self.store.bottom + 12, room, 0)
+        self._place_cards(Rect(left, top, room, max(beside - top, 200)))
+        self.nodes_heading = Rect(left, self.store.bottom + 12, room, 0)
         y = self.store.bottom + HEADING + 8
         self.machines = {
-            key: Box(left + number * (node_width + 12), y, node_width, self.nodes.height)
+            key: Rect(left + number * (node_width + 12), y, node_width, self.nodes.height)
             for number, key in enumerate(page.machines)
         }
-        self.requests = Box(self._MARGIN, y + self.nodes.height - _REQUESTS, self._ACTOR, _REQUESTS)
+        self.requests = Rect(self._MARGIN, y + self.nodes.height - _REQUESTS, self._ACTOR, _REQUESTS)
         self.height = y + self.nodes.height + (26 if self._has_requests else 16)
 
-    def _place_cards(self, least: Box) -> None:
+    def _place_cards(self, least: Rect) -> None:
         columns = self._page.columns
         self._column = {key: number for number, column in enumerate(columns) for key in column}
         self._row = {key: number for column in columns for number, key in enumerate(column)}
@@ -131,7 +132,7 @@ class _Wide(Places):
         fullest = totals.index(max(totals)) if totals else 0
         for number in sorted(range(len(columns)), key=lambda number: abs(number - fullest)):
             for key, y in self._tops(columns[number], heights, totals[number]).items():
-                self.cards[key] = Box(round(start + number * pitch), round(y), round(width), heights[key])
+                self.cards[key] = Rect(round(start + number * pitch), round(y), round(width), heights[key])
 
     def _tops(self, column: list[str], heights: Mapping[str, float], total: float) -> dict[str, float]:
         """Return the top of each card in a column: as level with its linked cards as the room allows."""
@@ -145,14 +146,14 @@ class _Wide(Places):
             free, total = tops[key] + heights[key] + _CARD_GAP, total - heights[key] - _CARD_GAP
         return tops
 
-    def watch(self, card: str, actor: Box) -> list[Point]:
+    def watch(self, card: str, actor: Rect) -> list[Point]:
         box, x, y = self.cards[card], self.store.x - 17, actor.middle - STUB
         start = box.x, box.y + _WATCH
         lane = self._lane(card, start[1], -1)
         around = [(box.x - 22, start[1]), (box.x - 22, lane)] if lane != start[1] else []
         return [start, *around, (x, lane), (x, y), (actor.right + 2, y)]
 
-    def act(self, actor: Box, card: str) -> list[Point]:
+    def act(self, actor: Rect, card: str) -> list[Point]:
         box, x, y = self.cards[card], self.store.x - 9, actor.middle + STUB
         end = box.x - 2, box.y + _ACT
         lane = self._lane(card, end[1], 1)
@@ -167,7 +168,7 @@ class _Wide(Places):
                 y = box.bottom + self._LANE if direction > 0 else box.y - self._LANE
         return y
 
-    def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
+    def act_on_node(self, actor: Rect, machine: str, pod: Rect | None) -> list[Point]:
         # The routes pass outside the API server's area, because no request is involved.
         node, x, y = self.machines[machine], self.store.x - 9, actor.middle + STUB
         if pod:
@@ -176,7 +177,7 @@ class _Wide(Places):
             lane, end = self.store.bottom + 6, (node.right - 42, node.y - 2)
         return [(actor.right, y), (x, y), (x, lane), (end[0], lane), end]
 
-    def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
+    def link(self, link: Link, drawn: Mapping[str, Rect]) -> list[Point]:
         first, second = sorted(link[:2], key=lambda key: (self._column[key], self._row[key]))
         one, other = drawn[first], drawn[second]
         start, end = (one.right, one.y + _LINK), (other.x, other.y + _LINK)
@@ -191,7 +192,7 @@ class _Wide(Places):
             return [(one.x + one.width / 2, one.bottom), (one.x + one.width / 2, other.y)]
         return [start, (one.right + 8, start[1]), (one.right + 8, end[1]), (other.right, end[1])]
 
-    def request(self, node: Box, pod: Box | None) -> list[Point]:
+    def request(self, node: Rect, pod: Rect | None) -> list[Point]:
         x, lane = (pod or node).x + (pod or node).width / 2, node.bottom + 19
         start = self.requests.x + self.requests.width / 2
         return [(start, self.requests.bottom), (start, lane), (x, lane), (x, self.nodes.entry(node, pod) + 1)]
@@ -206,45 +207,45 @@ class _Narrow(Places):
     def __init__(self, page: Page) -> None:
         super().__init__(page)
         height = max(self._actor_height(key, self._ACTOR) for key in page.actors)
-        self.actors = dict.fromkeys(page.actors, Box(6, HEADING + 8, self._ACTOR, height))
-        self.settings = Box(6, HEADING + height + 36, 320, self._settings_height(320))
+        self.actors = dict.fromkeys(page.actors, Rect(6, HEADING + 8, self._ACTOR, height))
+        self.settings = Rect(6, HEADING + height + 36, 320, self._settings_height(320))
         top = self.settings.bottom + 8 * bool(self.settings.height) + HEADING
         self.cards, y = {}, top + 10
         for key in (key for column in page.columns for key in column):
-            self.cards[key] = Box(self._LEFT, y, self._CARD, self._card_height(key, self._CARD))
+            self.cards[key] = Rect(self._LEFT, y, self._CARD, self._card_height(key, self._CARD))
             y = self.cards[key].bottom + 8
         self._order = {key: number for number, key in enumerate(self.cards)}
-        self.store = Box(4, top, self.width - 8, y + 2 - top)
-        self.nodes_heading = Box(6, self.store.bottom + 12, 320, 0)
-        self.requests = Box(self._LEFT, self.store.bottom + HEADING + 8, self._CARD, _REQUESTS)
+        self.store = Rect(4, top, self.width - 8, y + 2 - top)
+        self.nodes_heading = Rect(6, self.store.bottom + 12, 320, 0)
+        self.requests = Rect(self._LEFT, self.store.bottom + HEADING + 8, self._CARD, _REQUESTS)
         self.nodes, self.machines = NodeLayout(page, self._CARD), {}
         y = self.requests.bottom + 8 if self._has_requests else self.requests.y
         for key in page.machines:
-            self.machines[key] = Box(self._LEFT, y, self._CARD, self.nodes.height)
+            self.machines[key] = Rect(self._LEFT, y, self._CARD, self.nodes.height)
             y += self.nodes.height + 8
         self.height = y
 
-    def watch(self, card: str, actor: Box) -> list[Point]:
+    def watch(self, card: str, actor: Rect) -> list[Point]:
         box, x, y = self.cards[card], self.width - 10, actor.middle - STUB
         return [(box.right, box.y + _WATCH), (x, box.y + _WATCH), (x, y), (actor.right + 2, y)]
 
-    def act(self, actor: Box, card: str) -> list[Point]:
+    def act(self, actor: Rect, card: str) -> list[Point]:
         return self._down_to(actor, self.cards[card].right, self.cards[card].y + _ACT)
 
-    def act_on_node(self, actor: Box, machine: str, pod: Box | None) -> list[Point]:
+    def act_on_node(self, actor: Rect, machine: str, pod: Rect | None) -> list[Point]:
         return self._down_to(actor, self.machines[machine].right, (pod or self.machines[machine]).middle)
 
-    def _down_to(self, actor: Box, right: float, end: float) -> list[Point]:
+    def _down_to(self, actor: Rect, right: float, end: float) -> list[Point]:
         x, y = self.width - 19, actor.middle + STUB
         return [(actor.right, y), (x, y), (x, end), (right + 2, end)]
 
-    def link(self, link: Link, drawn: Mapping[str, Box]) -> list[Point]:
+    def link(self, link: Link, drawn: Mapping[str, Rect]) -> list[Point]:
         one, other = drawn[link.source], drawn[link.target]
         x = self._LEFT - (7 + 6 * (self._order[link.source] % 2) if link.is_ownership else 20)
         down = _LINK if link.is_ownership else _ACT
         return [(one.x, one.y + down), (x, one.y + down), (x, other.y + down), (other.x, other.y + down)]
 
-    def request(self, node: Box, pod: Box | None) -> list[Point]:
+    def request(self, node: Rect, pod: Rect | None) -> list[Point]:
         start, x = (self.requests.x, self.requests.middle), self._LEFT - 22
         return [start, (x, start[1]), (x, (pod or node).middle), (node.x - 1, (pod or node).middle)]
 

@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
+from k8slab.explain.views.rectangle import Rect
 from k8slab.explain.views.scene.actor_shapes import actor_height, actor_radius, draw_actor
-from k8slab.explain.views.scene.canvas import Box, Canvas
+from k8slab.explain.views.scene.canvas import Canvas
 from k8slab.explain.views.scene.card_shapes import HIGHLIGHT, NAME_SIZE, PADDING, draw_chips
 from k8slab.explain.views.scene.model import Card, Prompt, Step, Tone
 from k8slab.explain.views.scene.places import Places
@@ -39,7 +40,7 @@ def question_frame(prompt: Prompt, places: Places, number: int, step: Step, shap
     return Frame([*kept, *canvas.shapes], (round(top), round(max(box.bottom for box, _radius in marks))))
 
 
-_Marked = tuple[list[Shape], list[tuple[Box, float]]]
+_Marked = tuple[list[Shape], list[tuple[Rect, float]]]
 
 
 def _without(shapes: Iterable[Shape], *prefixes: str) -> list[Shape]:
@@ -53,7 +54,7 @@ def _with_actors(canvas: Canvas, prompt: Prompt, places: Places, step: Step, sha
     height, boxes = max(actor_height(actor, width) for actor in prompt.actors), []
     for index, actor in enumerate(prompt.actors):
         row, column = divmod(index, across)
-        boxes.append(Box(first.x + column * (width + _GAP), top + row * (height + _GAP - 2), width, height))
+        boxes.append(Rect(first.x + column * (width + _GAP), top + row * (height + _GAP - 2), width, height))
         draw_actor(canvas, str(index), actor._replace(target=""), boxes[-1], None)
     faults = [chip for chip in step.settings if chip.tone == Tone.BAD]
     y = max(places.settings.y, boxes[-1].bottom + 4)
@@ -81,19 +82,19 @@ def _with_fields(canvas: Canvas, card: Card, key: str, places: Places, shapes: l
     kept = [
         one for one in _without(shapes, f"card/{key}/") if one.fill not in highlights and one.stroke not in highlights
     ]
-    height = _draw_choices(Canvas(), card, Box(0, 0, _CARD_WIDTH, 0))[-1].bottom + PADDING
+    height = _draw_choices(Canvas(), card, Rect(0, 0, _CARD_WIDTH, 0))[-1].bottom + PADDING
     store = places.store
     near = places.cards.get(key) or store._replace(y=store.y + 2 * _GAP)
     x = min(max(near.x + (near.width - _CARD_WIDTH) / 2, store.x + 6), store.right - 6 - _CARD_WIDTH)
-    box = Box(round(x), round(max(min(near.y, places.height - height - _GAP), _GAP)), _CARD_WIDTH, height)
-    canvas.rect("veil", Box(0, 0, places.width, places.height), "card", opacity=_VEIL)
+    box = Rect(round(x), round(max(min(near.y, places.height - height - _GAP), _GAP)), _CARD_WIDTH, height)
+    canvas.rect("veil", Rect(0, 0, places.width, places.height), "card", opacity=_VEIL)
     canvas.rect("box", box, "card", "ink", line=1.5, radius=10, title=card.title)
     return kept, [(chip, 7) for chip in _draw_choices(canvas, card, box)]
 
 
-def _draw_choices(canvas: Canvas, card: Card, box: Box) -> list[Box]:
+def _draw_choices(canvas: Canvas, card: Card, box: Rect) -> list[Rect]:
     """Draw a card's heading and one chip in each row, and return the bounds of the chips."""
-    row = Box(box.x + PADDING, box.y + 8, box.width - 2 * PADDING, 0)
+    row = Rect(box.x + PADDING, box.y + 8, box.width - 2 * PADDING, 0)
     y = row.y + canvas.paragraph("kind", row, card.kind, "muted")
     y += canvas.paragraph("name", row._replace(y=y), card.name, size=NAME_SIZE, is_bold=True)
     boxes = []
@@ -101,7 +102,7 @@ def _draw_choices(canvas: Canvas, card: Card, box: Box) -> list[Box]:
         own = Canvas(f"{CHOICE_KEY}{index}/", Phase.WATCH)
         draw_chips(own, [chip], row._replace(y=y + _GAP + 2))
         fill = own.shapes[0]
-        boxes.append(Box(fill.x - 2, fill.y - 2, fill.width + 4, fill.height + 4))
+        boxes.append(Rect(fill.x - 2, fill.y - 2, fill.width + 4, fill.height + 4))
         canvas.shapes += own.shapes
         y = boxes[-1].bottom
     return boxes
