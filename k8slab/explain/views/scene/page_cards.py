@@ -39,13 +39,12 @@ class PageCards:
         self._owned: set[Subject] = set()
         self._has_labels = any(map(_concerns_labels, chosen.moments))
 
-    def deciding(self, moment: Moment) -> list[tuple[Subject | None, Chip]]:
-        """Return a step's deciding fields. A wait without any keeps those of the refusal that it follows."""
-        chips = list(fields.deciding(self._past, moment, self._story.start))
+    def inherited(self, moment: Moment) -> list[tuple[Subject | None, Chip]]:
+        """Return the deciding fields of the refusal that a wait follows, for a wait that has none of its own."""
         previous = self._story.moments[max(moment.index - 1, 0)]
         is_after_refusal = previous.first.kind == REFUSAL and previous.subjects() == moment.subjects()
         follows = moment.first.kind == WAIT and is_after_refusal
-        return chips or (list(fields.deciding(self._past, previous, self._story.start)) if follows else [])
+        return list(fields.deciding(self._past, previous, self._story.start)) if follows else []
 
     def cards(
         self, moment: Moment, objects: dict[Subject, Any], deciding: list[tuple[Subject | None, Chip]]

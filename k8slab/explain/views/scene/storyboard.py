@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8slab.base.i18n import N_, _, ngettext
-from k8slab.base.sim.activity import ACTION, STEP
+from k8slab.base.sim.activity import ACTION, STEP, Subject
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_seconds
 from k8slab.engine.cluster.faults.fault_table import inverse_calls
@@ -78,7 +78,8 @@ class _PageReader:
     def _step(self, moment: Moment) -> Step:
         past, text = self._past, self._past.privacy.text
         objects = {subject: obj for subject in self._keys if (obj := past.get(subject, moment.revision))}
-        chips = self._cards.deciding(moment)
+        deciding = list(fields.deciding(past, moment, self._story.start))
+        chips = deciding or self._cards.inherited(moment)
         cards = self._cards.cards(moment, objects, chips)
         machines = self._nodes.machines(moment, objects)
         actor = paths.acting(moment)
@@ -94,7 +95,7 @@ class _PageReader:
                 settings.append(Chip("", label, Tone.BAD))
         seconds = round((moment.first.time - self._story.moments[0].first.time) / SECOND)
         step = Step(
-            self._path(moment, cards, machines),
+            self._path(moment, cards, machines, [subject for subject, _chip in deciding if subject]),
             actor,
             f"+{format_seconds(seconds)}",
             cards,
@@ -107,7 +108,8 @@ class _PageReader:
             step.remark = ngettext("and {n} more object", "and {n} more objects", count).format(n=count)
         return step
 
-    def _path(self, moment: Moment, cards: dict[str, Card], machines: dict[str, Machine]) -> Path:
+    def _path(self, moment: Moment, cards: dict[str, Card], machines: dict[str, Machine], read: list[Subject]) -> Path:
+        """Return a step's path. ``read`` are the objects that have its deciding fields."""
         first, subjects = moment.first, moment.subjects()
         sources = [] if first.actor in (USER, FAULT) else moment.sources(self._past)
         if first.what in _ENDPOINT_STEPS:
@@ -115,7 +117,6 @@ class _PageReader:
             sources, subjects = subjects, services
         elif first.decision and first.what != REPEAT:
             # The most telling source is one that has a deciding field and is not the changed object itself.
-            read = [subject for subject, _chip in fields.deciding(self._past, moment, self._story.start) if subject]
             sources = [*(one for one in read if one not in subjects), *sources]
         nodes = paths.kubelets_of(moment) if first.what in (*CONTAINER_STEPS, "unhealthy") else []
         if first.actor in paths.NODE_AGENTS and first.kind == ACTION:

@@ -8,6 +8,7 @@ from typing import Any
 
 from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.activity import HOLD, subject_of
+from k8slab.engine.kubelet.pod.admission import NO_ROOM
 from k8slab.engine.scheduler.explanation import Explanation, NodeVerdict, explain
 from k8slab.engine.scheduler.snapshot import Snapshot
 from k8slab.explain.analysis.fields import field
@@ -86,7 +87,7 @@ def verdicts(past: Past, moment: Moment, found: Explanation, names: list[str]) -
 def lack_of_room(past: Past, moment: Moment) -> Verdict | None:
     """Return the verdict of a kubelet that rejects a Pod because its node lacks a resource."""
     decision, node = moment.first.decision, moment.first.actor.partition("/")[2]
-    if decision is None or decision.rule.key != "kubelet/no-room":
+    if decision is None or decision.rule.key != NO_ROOM.key:
         return None
     resource = decision.values["resource"]
     size = amounts(field(past.get(("Node", "", node), moment.before), "status.allocatable")).get(resource, 0)
@@ -97,7 +98,10 @@ def lack_of_room(past: Past, moment: Moment) -> Verdict | None:
 
 
 def _taken(past: Past, moment: Moment, resource: str) -> Counter[str]:
-    """Return what the other Pods on each node request. An export counts those of other namespaces too."""
+    """Return what the other Pods on each node request.
+
+    The export of one namespace counts the Pods of the others too, as its board does for the nodes' bars.
+    """
     taken: Counter[str] = Counter()
     for pod in past.cluster.history.snapshot(revision=max(moment.before, past.cluster.store.compacted)).list("pods"):
         if pod.status.phase not in ("Succeeded", "Failed") and subject_of(pod) != moment.first.subject:
