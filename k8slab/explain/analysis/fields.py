@@ -62,3 +62,13 @@ def last_applied(obj: Any) -> Any:
         return json.loads((obj.metadata.annotations or {})["kubectl.kubernetes.io/last-applied-configuration"])
     except (KeyError, ValueError):
         return None
+
+
+def condition_of(obj: Any, name: str, part: str = "status") -> str:
+    """Return the status or another part of an object's condition, or "" if it has none."""
+    conditions = field(obj, "status.conditions")
+    # The status of a custom resource may have any structure.
+    for one in conditions if isinstance(conditions, list | tuple) else ():
+        if field(one, "type") == name:
+            return str(field(one, part, ""))
+    return ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.base.i18n import N_
-from k8slab.explain.analysis.fields import field
+from k8slab.explain.analysis.fields import condition_of, field
 
 # Each of these sentences has the placeholder `objects`.
 DELETING = N_("The deletion of {objects} is not complete.")
@@ -40,26 +40,17 @@ def work_left(obj: Any) -> str:
     if obj.metadata.deletionTimestamp is not None:
         return DELETING
     if not type(obj).__module__.startswith("k8slab.kube.api.") or obj.kind not in _BY_KIND:
-        return _BEHIND if obj.kind != "Node" and _condition(obj, "Ready") in ("False", "Unknown") else ""
+        return _BEHIND if obj.kind != "Node" and condition_of(obj, "Ready") in ("False", "Unknown") else ""
     return _BY_KIND[obj.kind](obj)
 
 
 def bad_end(obj: Any) -> str:
     """Return the sentence for an object that has failed with nothing left to do about it, or ""."""
     if obj.kind == "Node":
-        return _NODE_DOWN if _condition(obj, "Ready") in ("False", "Unknown") else ""
+        return _NODE_DOWN if condition_of(obj, "Ready") in ("False", "Unknown") else ""
     is_single_pod = obj.kind == "Pod" and not obj.metadata.ownerReferences
-    has_failed = field(obj, "status.phase") == "Failed" if is_single_pod else _condition(obj, "Failed") == "True"
+    has_failed = field(obj, "status.phase") == "Failed" if is_single_pod else condition_of(obj, "Failed") == "True"
     return _FAILED if has_failed else ""
-
-
-def _condition(obj: Any, name: str) -> str:
-    conditions = field(obj, "status.conditions")
-    # The status of a custom resource may have any structure.
-    for one in conditions if isinstance(conditions, list | tuple) else ():
-        if field(one, "type") == name:
-            return str(field(one, "status"))
-    return ""
 
 
 def _pod(pod: Any) -> str:
@@ -71,7 +62,7 @@ def _pod(pod: Any) -> str:
     has_succeeded = any(one.terminated and not one.terminated.exitCode for one in states)
     if pod.spec.restartPolicy != "Always" and has_succeeded and any(one.running for one in states):
         return _PARTLY_DONE
-    if _condition(pod, "Ready") != "True":
+    if condition_of(pod, "Ready") != "True":
         return _NOT_READY
     return "" if pod.spec.restartPolicy == "Always" else _INCOMPLETE
 
@@ -97,7 +88,7 @@ def _daemon_set(obj: Any) -> str:
 
 
 def _job(job: Any) -> str:
-    return "" if "True" in (_condition(job, "Complete"), _condition(job, "Failed")) else _INCOMPLETE
+    return "" if "True" in (condition_of(job, "Complete"), condition_of(job, "Failed")) else _INCOMPLETE
 
 
 def _claim(claim: Any) -> str:

@@ -9,8 +9,7 @@ from k8slab.base.sim.activity import ACTION, REFUSAL, Subject, subject_of
 from k8slab.base.sim.decisions import Decision
 from k8slab.engine.cluster.causes import summarise
 from k8slab.engine.cluster.history import Change
-from k8slab.explain.analysis.fields import field
-from k8slab.kube.api.conditions import find
+from k8slab.explain.analysis.fields import condition_of, field
 from k8slab.kube.api.endpoint_slices import ready_endpoints
 from k8slab.kube.api.ownership import controller_of
 
@@ -160,7 +159,7 @@ def _pod(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     elif after.status.phase != before.status.phase and after.status.phase in ("Succeeded", "Failed"):
         details = {"phase": after.status.phase, "message": after.status.message or ""}
         yield "finish", details | {"policy": after.spec.restartPolicy}, after.status.phase
-    elif (_condition(before, "Ready") == "True") != (is_ready := _condition(after, "Ready") == "True"):
+    elif (condition_of(before, "Ready") == "True") != (is_ready := condition_of(after, "Ready") == "True"):
         is_probed = any(one.readinessProbe or one.startupProbe for one in after.spec.containers)
         yield "ready" if is_ready else "not-ready", {"is_probed": is_probed}
 
@@ -168,11 +167,14 @@ def _pod(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
 def _node(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     if (before.spec.unschedulable or False) != (after.spec.unschedulable or False):
         yield "cordon" if after.spec.unschedulable else "uncordon", {}
-    if _condition(before, "Ready") != (status := _condition(after, "Ready")):
-        yield "node-ready" if status == "True" else "node-not-ready", {"message": _condition(after, "Ready", "message")}
+    if condition_of(before, "Ready") != (status := condition_of(after, "Ready")):
+        yield (
+            "node-ready" if status == "True" else "node-not-ready",
+            {"message": condition_of(after, "Ready", "message")},
+        )
     for name in ("MemoryPressure", "DiskPressure", "PIDPressure"):
-        if _condition(after, name) == "True" != _condition(before, name):
-            yield "condition", {"condition": name, "message": _condition(after, name, "message")}, name
+        if condition_of(after, name) == "True" != condition_of(before, name):
+            yield "condition", {"condition": name, "message": condition_of(after, name, "message")}, name
     old, new = _taints(before), _taints(after)
     yield from (("taint", {"taint": one}) for one in new if one not in old)
     yield from (("untaint", {"taint": one}, one.rpartition(":")[2]) for one in old if one not in new)
@@ -184,15 +186,15 @@ def _taints(node: Any) -> list[str]:
 
 def _job(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
     for name in ("Complete", "Failed"):
-        if _condition(after, name) == "True" != _condition(before, name):
-            yield "condition", {"condition": name, "message": _condition(after, name, "message")}, name
+        if condition_of(after, name) == "True" != condition_of(before, name):
+            yield "condition", {"condition": name, "message": condition_of(after, name, "message")}, name
 
 
 def _deployment(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
-    if _condition(after, "Progressing") == "False" != _condition(before, "Progressing"):
+    if condition_of(after, "Progressing") == "False" != condition_of(before, "Progressing"):
         yield (
             "condition",
-            {"condition": "ProgressDeadlineExceeded", "message": _condition(after, "Progressing", "message")},
+            {"condition": "ProgressDeadlineExceeded", "message": condition_of(after, "Progressing", "message")},
         )
 
 
@@ -216,8 +218,3 @@ _BY_KIND = {
     "Service": _service,
     "Ingress": _service,
 }
-
-
-def _condition(obj: Any, name: str, part: str = "status") -> str:
-    """Return the status or the message of an object's condition, or "" if it has none."""
-    return str(field(find(field(obj, "status.conditions"), name), part, ""))
