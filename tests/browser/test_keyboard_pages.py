@@ -7,13 +7,13 @@ import re
 import pytest
 
 from k8slab.course.publishing.folder import prepare
-from k8slab.notebook.lab.scenario.replay import scenario_page
 from tests.browser.jupyter import PATIENCE
 from tests.browser.keyboard import BOARD, TERMINAL, KeyboardLearner
 from tests.browser.keyboard_audit import problems
 from tests.classroom.gradebook.classes import NAME, Instructor, result, write_course
 from tests.classroom.gradebook.serving import served
 from tests.classroom.grader.replaying import grade_class
+from tests.notebook.export.slides import scenario_page
 
 expect = pytest.importorskip("playwright.sync_api").expect
 

@@ -17,12 +17,12 @@ from nbconvert import HTMLExporter
 from playwright.sync_api import expect
 
 from k8slab import Lab
-from k8slab.notebook.lab.scenario.replay import scenario_page
 from tests.browser import geometry
 from tests.browser.canvas import Drawing
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.live import LivePage
 from tests.browser.webkit import MISSING, WebKit
+from tests.notebook.export.slides import scenario_page
 
 REVEAL = Path(__file__).parents[2] / "frontend/node_modules/reveal.js/dist"
 MARKUP = """</script><img src=x onerror="window.injected=1">"""

@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
-from k8slab.notebook.export import scenario_page
 from k8slab.widgets.options import MODES
 from tests.browser import geometry
 from tests.browser.canvas import Drawing
+from tests.notebook.export.slides import scenario_page
 from tests.tiers import thorough_except
 
 FRAMES = ((800, 500), (960, 600), (1920, 1080))

@@ -42,8 +42,3 @@ def _unescaped(value: str) -> str:
     if "=" in plain or "," in plain:
         raise bad_request(f"invalid field selector: unescaped character in field value: {'=' if '=' in plain else ','}")
     return _ESCAPE.sub(r"\1", value)
-
-
-def escape_field(value: str) -> str:
-    """Escape a value for use in a field selector."""
-    return re.sub(r"([\\,=])", r"\\\1", value)

@@ -3,7 +3,7 @@
 from k8slab.classroom.grader.lms.identifiers import IdKind, hub_login, lti_subject, typed
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
-from k8slab.classroom.grader.record.platform_class import Member, identifier_of, store_members
+from k8slab.classroom.grader.record.platform_class import Member, store_members
 from k8slab.classroom.grader.record.standings import read_learners
 
 ISSUER = "https://lms.example.edu"
@@ -25,8 +25,8 @@ def test_members_are_known_by_their_subject_and_only_learners_join(tmp_path):
         teacher = member("3", "Teacher", is_learner=False)
         assert store(book, member("1", "Twin"), member("2", "Twin"), teacher) == ({"u1": "Twin", "u2": "Twin"}, set())
         assert store(book, member("2", "New Name"), is_complete=False) == ({"u1": "Twin", "u2": "New Name"}, set())
-        assert identifier_of(book, "u2", IdKind.LTI_SUBJECT) == lti_subject(ISSUER, "2")
-        assert identifier_of(book, "u3", IdKind.LTI_SUBJECT) is None
+        assert lti_subject(ISSUER, "2") in book.get(values.PERSON, Key(learner="u2")).typed
+        assert book.get(values.PERSON, Key(learner="u3")) is None
 
 
 def test_only_a_change_in_the_platform_withdraws_or_enrols(tmp_path):

@@ -19,9 +19,9 @@ from k8slab.explain.views.board.services import ServiceEndpoints, ServiceLoss
 from k8slab.explain.views.board.timers import Timer
 from k8slab.explain.views.board.workloads import Workload
 from k8slab.notebook.export import replay_page
-from k8slab.notebook.lab.scenario.replay import scenario_page
 from k8slab.widgets.feed import Feed
 from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, played, pod
+from tests.notebook.export.slides import scenario_page
 from tests.notebook.export.unpacking import recording_of
 
 MANIFEST = "/etc/kubernetes/manifests/kube-scheduler.yaml"

@@ -17,7 +17,7 @@ from k8slab.kube.api.core_v1 import (
     Taint,
     Toleration,
 )
-from k8slab.kube.api.fieldselector import escape_field, parse_fields
+from k8slab.kube.api.fieldselector import parse_fields
 from k8slab.kube.api.meta_v1 import LabelSelector, LabelSelectorRequirement, ObjectMeta
 from k8slab.kube.api.nodeselector import node_matches
 from k8slab.kube.api.selector import EVERYTHING, NOTHING, from_label_selector, parse_labels, selector_text
@@ -56,7 +56,7 @@ def test_field_selectors():
         ("h", "=", ""),
     )
     assert parse_fields("") == ()
-    assert parse_fields("x=" + escape_field("a,b=c\\")) == (("x", "=", "a,b=c\\"),)
+    assert parse_fields(r"x=a\,b\=c\\") == (("x", "=", "a,b=c\\"),)
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from k8slab.notebook.export import replay_page
 from k8slab.notebook.export.drawings import Drawer
 from k8slab.notebook.export.options import board_options
 from k8slab.notebook.export.picture import picture_svg
-from k8slab.notebook.lab.scenario.replay import scenario_page
+from tests.notebook.export.slides import scenario_page
 from tests.notebook.export.unpacking import all_text, recording_of
 
 MODES = ("board", "owners", "map")

@@ -72,11 +72,6 @@ def read_hand_in(entries: Named, unpacking: Unpacking, expected: Expected, *, se
     return select_work(unpack(entries, unpacking), expected, several=several)
 
 
-def sort_out(entries: Named, unpacking: Unpacking, *, several: bool = False) -> list[Selection]:
-    """Call `read_hand_in` without an expected exercise. This is its name in k8slab 1.1."""
-    return read_hand_in(entries, unpacking, Expected(), several=several)
-
-
 def unpack(entries: Named, unpacking: Unpacking) -> Contents:
     """Extract the files of one attempt under the limits of a hand-in."""
     with unpacking.limits():

@@ -59,11 +59,3 @@ def _store_person(book: Gradebook, learner: str, member: Member) -> None:
     person = book.get(values.PERSON, key) or Person()
     book.put(values.PERSON, key, person.with_identifiers(one for one in member.identifiers if one.value))
     book.put(values.LEARNER, key, clean(member.name) or book.get(values.LEARNER, key) or "")
-
-
-def identifier_of(book: Gradebook, learner: str, kind: IdKind) -> Identifier | None:
-    """Return a learner's newest identifier of a kind, or None. Of several LTI subjects, an enrolled one counts."""
-    person = book.get(values.PERSON, Key(learner=learner)) or Person()
-    found = [one for one in person.typed if one.kind is kind]
-    enrolled = [one for one in found if book.get(values.MEMBER, Key("", learner, f"{one.issuer} {one.value}"))]
-    return next(reversed(enrolled or found), None)

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.i18n import _, translate
@@ -21,7 +20,7 @@ from k8slab.notebook.export.result import Exported
 from k8slab.notebook.export.walkthrough import masked_steps
 from k8slab.notebook.export.what_ifs import prepared_what_ifs
 from k8slab.notebook.lab.lab import Lab
-from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, find, lab_for, missed
+from k8slab.notebook.lab.scenario import Page, Performance, Scenario, ScenarioError, missed
 from k8slab.programs.kubectl import seen_secrets
 
 if TYPE_CHECKING:
@@ -49,15 +48,6 @@ class PlayedSlides(NamedTuple):
     pages: list[dict[str, Any]]
     mask: ReplayMask
     secrets: list[str]
-
-
-def scenario_page(scenario: str | Path, title: str = "", *, trust: bool = False, **options: Any) -> str:
-    """Return the HTML page that presents a bundled scenario or a scenario file, without the presenter's notes.
-
-    Raises ScenarioError if the scenario is invalid or one of its expectations fails.
-    """
-    found = find(scenario, trust)
-    return slides_page(lab_for(found, Lab), found, title, **options)
 
 
 def slides_page(lab: Lab, scenario: Scenario, title: str = "", **options: Any) -> str:

@@ -153,16 +153,10 @@ def test_ids_stay_and_names_of_results_are_distinct(tmp_path):
     assert [one.student for one in made].count("ada") == 2
 
 
-def test_the_functions_that_moved_keep_their_earlier_names(tmp_path):
-    from k8slab.classroom.grader.intake.entries import Unpacking, listed
+def test_the_functions_that_moved_keep_their_earlier_names():
     from k8slab.classroom.grader.intake.file_list import write_list
-    from k8slab.classroom.grader.intake.reading import sort_out
     from k8slab.classroom.grader.repository import answer, rendering
 
-    entries = listed(pack(tmp_path / "ada.zip", ["web.ipynb"]))
-    with Unpacking(tmp_path) as unpacking:
-        (work,) = sort_out([(entry.path, entry) for entry in entries], unpacking)
-    assert work.notebook.path.read_text() == NOTEBOOK
     assert write_list is intake.write_list and rendering.read_answer is answer.read_answer
 
 
