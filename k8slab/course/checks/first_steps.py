@@ -15,6 +15,7 @@ from k8slab.base.sim.duration import DurationError, parse_duration
 from k8slab.course.checks import observe, placeholders
 from k8slab.course.checks.check import QUIET, SETTLING, Failed
 from k8slab.course.checks.reading import Context
+from k8slab.course.checks.selection_flags import split_flags
 from k8slab.course.checks.subjects import error_of, run_script
 from k8slab.engine.cluster.faults.fault_table import FAULTS, Kind, fault_of, method_of
 from k8slab.kube.api.selector import selector_text
@@ -24,9 +25,6 @@ if TYPE_CHECKING:
 
 #: The kinds of a fault's first parameter that `pods` can fill in.
 _FROM_PODS = (Kind.POD, Kind.NODE, Kind.LINK_END, Kind.LINK_ENDS, Kind.INSTANCE)
-#: The options of `pods`, by each of their spellings.
-_OPTIONS = {"-l": "selector", "--selector": "selector", "-n": "namespace", "--namespace": "namespace"}
-_OPTIONS |= {"--image": "image"}
 
 
 class Step(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -80,7 +78,7 @@ class Step(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_default
             verb, *targets = placeholders.in_fields(shlex.split(self.fault), own)
             if self.pods:
                 selection = placeholders.in_script(self.pods, own)
-                pods = [pod for pod in selected_pods(lab, selection) if pod.spec.nodeName]
+                pods = [pod for pod in _matching_pods(lab, selection) if pod.spec.nodeName]
                 if not pods:
                     raise Failed(N_("no Pod that matches `{pods}` runs on a node").format(pods=selection), hint)
                 targets.insert(0, _target(verb, pods))
@@ -95,7 +93,7 @@ def perform(steps: Sequence[Step], context: Context) -> None:
         context.lab.settle(QUIET, SETTLING)
 
 
-def selected_pods(lab: Lab, selection: str) -> list[Any]:
+def _matching_pods(lab: Lab, selection: str) -> list[Any]:
     """Return the Pods that a text such as `deployment/web`, `-l app=web -n shop` or `--image=nginx` selects."""
     chosen = _selection(selection)
     namespace = chosen.get("namespace", "default")
@@ -118,16 +116,11 @@ def selected_pods(lab: Lab, selection: str) -> list[Any]:
 
 def _selection(text: str) -> dict[str, str]:
     """Return the name and the options in a selection of Pods. Raises ValueError."""
-    words, chosen = shlex.split(text), {}
-    while words:
-        word = words.pop(0)
-        option, equals, value = word.partition("=")
-        if option in _OPTIONS and (equals or words):
-            chosen[_OPTIONS[option]] = value if equals else words.pop(0)
-        elif word.startswith("-") or equals or "name" in chosen:
+    chosen, others = split_flags(shlex.split(text), ("namespace", "selector", "image"))
+    for word in others:
+        if word.startswith("-") or "=" in word or "name" in chosen:
             raise ValueError(f"`pods` cannot have {word!r}: write `deployment/web`, `-l app=web` or `--image=nginx`")
-        else:
-            chosen["name"] = word
+        chosen["name"] = word
     return chosen
 
 

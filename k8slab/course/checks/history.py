@@ -7,13 +7,13 @@ Only a lab on which the learner worked has that history, so a check gets it from
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.course.checks.comparison import is_equal
+from k8slab.course.checks.selection_flags import split_flags
 from k8slab.errors import K8sLabError
 from k8slab.kube.api import codec
 from k8slab.kube.api.selector import parse_labels
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from k8slab.notebook.lab import Lab
 
 CREATED, DELETED, UNSET = "created", "deleted", "unset"
-_FLAG = re.compile(r"(-n|-l|--namespace|--selector)=?(.*)")
 
 
 def versions(
@@ -120,17 +119,11 @@ class Selection(NamedTuple):
 
 def selection_of(arguments: Sequence[str]) -> Selection:
     """Parse ``KIND [NAME] [-n NAMESPACE] [-l SELECTOR]``. Raises ValueError."""
-    options: dict[str, str] = {}
-    words: list[str] = []
-    pending = iter(arguments)
-    for word in pending:
-        if flag := _FLAG.fullmatch(word):
-            options[flag[1].lstrip("-")[0]] = flag[2] or next(pending, "")
-        else:
-            words += word.split("/")
-    if len(words) not in (1, 2) or any(word.startswith("-") for word in words) or not all(options.values()):
+    options, others = split_flags(arguments, ("namespace", "selector"))
+    words = [part for word in others for part in word.split("/")]
+    if len(words) not in (1, 2) or any(word.startswith("-") for word in words):
         raise ValueError("write `history: KIND [NAME] [-n NAMESPACE] [-l SELECTOR] [.PATH]`")
-    return Selection(words[0], "".join(words[1:]), options.get("n"), options.get("l") or options.get("s", ""))
+    return Selection(words[0], "".join(words[1:]), options.get("namespace"), options.get("selector", ""))
 
 
 def history_text(lab: Lab, arguments: Sequence[str], path: str) -> str:
