@@ -24,8 +24,6 @@ from k8slab.classroom.hub.rendering import TEMPLATES
 from k8slab.classroom.hub.submissions import zipped
 from k8slab.classroom.lti.records import display_name
 
-#: Feedback has text from learners. The sandbox gives it an origin of its own, so it cannot act as its reader.
-FEEDBACK_POLICY = DOCUMENT_POLICY
 PAGE_POLICY = f"{NO_REQUESTS}; form-action 'self'"
 REFRESH_SECONDS = 3
 
@@ -67,7 +65,8 @@ class FeedbackHandler(PageHandler):
         is_replay = name.endswith(replays.PAGE)
         read = LearnerView.replay if is_replay else LearnerView.feedback
         content = await self.classroom.for_learner(login, lambda view: read(view, exercise, name))
-        self.set_header("Content-Security-Policy", replays.POLICY if is_replay else FEEDBACK_POLICY)
+        # Feedback has text from learners. The sandbox gives it an origin of its own, so it cannot act as its reader.
+        self.set_header("Content-Security-Policy", replays.POLICY if is_replay else DOCUMENT_POLICY)
         # Browsers refuse to show a sandboxed page that has an opener policy.
         self.clear_header("Cross-Origin-Opener-Policy")
         if not (is_replay or name.endswith(".html")):
