@@ -59,8 +59,9 @@ def lab_for(
 def _at_minor(lab: AnyLab, minor: int | None) -> AnyLab:
     """Return a new lab like an unused one, but of another version. A used lab stays, because a talk may rely on it."""
     cluster = lab.cluster
-    is_used = cluster.origin is not None or any(entry.kind != "advance" for entry in cluster.journal.entries)
-    if minor in (None, minor_of(cluster.version)) or is_used:
+    if minor in (None, minor_of(cluster.version)):
+        return lab
+    if cluster.origin is not None or any(entry.kind != "advance" for entry in cluster.journal.entries):
         return lab
     return type(lab)(**settings_of(cluster.setup) | {"kubernetes": f"1.{minor}"}, downloads=lab.downloads)
 
