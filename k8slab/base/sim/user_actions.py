@@ -242,7 +242,7 @@ class ActionLog:
                     self._sessions[sessions[one.position]] = action, one
 
     def __getstate__(self) -> dict[str, Any]:
-        changing = self._unfinished | {action.number: action for action, _input in self._sessions.values()}
+        changing = self._changing()
         # A copy has no terminals that could continue its commands.
         own = {"_actions": _Finished(dict(self._actions)), "_unfinished": {}, "_latest": None}
         return vars(self) | own | {"changing": changing}
@@ -265,8 +265,11 @@ class ActionLog:
 
     def unfinished(self) -> list[UserAction]:
         """Return the actions that may get more inputs, or whose exec session may still change a container."""
-        found = self._unfinished | {action.number: action for action, _input in self._sessions.values()}
+        found = self._changing()
         return [found[number] for number in sorted(found)]
+
+    def _changing(self) -> dict[int, UserAction]:
+        return self._unfinished | {action.number: action for action, _input in self._sessions.values()}
 
     def inputs(self) -> list[Input]:
         """Return the inputs of all actions in their order. Those of two commands may alternate."""

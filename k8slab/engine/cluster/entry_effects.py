@@ -11,6 +11,7 @@ from k8slab.programs.runtime.exchange import READ_METHODS
 
 with lazy_imports(globals()):
     from k8slab.engine.cluster.faults.names import is_marked_fault
+    from k8slab.engine.cluster.sessions import BROWSED, FORWARDED
 
 #: The kinds of entries that can be a change. The others set up a lab, or are notes.
 CHANGING_KINDS = ("request", "fault", "stream", "traffic", "metric", "image", "extension")
@@ -22,7 +23,7 @@ def changes_by_itself(entry: Entry) -> bool:
         return is_marked_fault(entry)
     if entry.kind == "stream":
         # A request from the browser or through a forwarded port has its method after its port.
-        return entry.data["action"] in ("browsed", "forwarded") and entry.data["values"][1] not in READ_METHODS
+        return entry.data["action"] in (BROWSED, FORWARDED) and entry.data["values"][1] not in READ_METHODS
     return entry.kind != "request" and entry.kind in CHANGING_KINDS
 
 
