@@ -7,7 +7,7 @@ import re
 from datetime import UTC, datetime
 from functools import lru_cache
 
-from k8slab.base.pki import der, keys
+from k8slab.base.pki import der
 from k8slab.base.pki.request import attributes, blocks
 from k8slab.base.pki.x509 import COMMON_NAME, ORGANIZATION, Authority, fingerprint
 
@@ -62,13 +62,10 @@ def credential_id(certificate: bytes) -> str:
 @lru_cache(maxsize=256)
 def is_signed(authority: str, text: str) -> bool:
     """Return whether a certificate was signed with the key of a CA certificate. Both are in PEM."""
-    try:
-        body, algorithm, signature = der.read(certificate_in(text)).parts
-        own = der.read(certificate_in(authority)).parts[0].parts[6]
-        keys.check(own, algorithm.parts[0].oid, body.raw, signature.bits)
-    except (ValueError, IndexError):
-        return False
-    return True
+    from k8slab.base.pki import certificates
+
+    found, issuer = certificates.read(text), certificates.read(authority)
+    return found is not None and issuer is not None and certificates.is_signed_by(found, issuer.spki)
 
 
 def acknowledge(authority: Authority, text: str) -> bool:
