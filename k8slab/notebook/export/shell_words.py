@@ -23,11 +23,10 @@ def simple_commands(text: str) -> tuple[list[SimpleCommand], bool]:
     >>> simple_commands("A=1 cat <<< 'a b' > out")
     ([SimpleCommand(assignments=[('A', '1')], words=['cat'], inputs=['a b'], output='out')], False)
     """
-    from k8slab.programs.shell.syntax import BASH, script
+    from k8slab.programs.shell.syntax import BASH, script, walk
 
-    commands, is_invalid, stack = [], False, [script(text, BASH)]
-    while stack:
-        node = stack.pop()
+    commands, is_invalid = [], False
+    for node in walk(script(text, BASH)):
         if node[:1] == ("cmd",) and len(node) == 5:
             commands.append(_command(node[1], node[2], node[3]))
         elif node[:1] == ("for",) and len(node) > 3 and isinstance(node[2], tuple):
@@ -35,7 +34,6 @@ def simple_commands(text: str) -> tuple[list[SimpleCommand], bool]:
         elif node[:1] == ("redirect",) and len(node) == 3 and isinstance(node[2], tuple):
             commands.append(_command((), (), node[2]))
         is_invalid |= node[:1] == ("wrong",) and len(node) == 5
-        stack += [child for child in reversed(node) if isinstance(child, tuple)]
     return commands, is_invalid
 
 

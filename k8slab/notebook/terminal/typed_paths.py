@@ -158,9 +158,9 @@ def commands(text: str, outer: dict[str, list[str]], assigned: dict[str, list[st
 
     `outer` has the known values of variables, and `assigned` receives the last values that the script gives them.
     """
-    from k8slab.programs.shell.syntax import BASH, script
+    from k8slab.programs.shell.syntax import BASH, script, walk
 
-    nodes = list(_nodes(script(text, BASH)))
+    nodes = list(filter(_is_command_or_loop, walk(script(text, BASH))))
     variables = dict(outer)
     for name, values in _assignments(nodes, variables):
         variables[name] = [*variables.get(name, ()), *values][:_MAX_VALUES]
@@ -175,14 +175,8 @@ def commands(text: str, outer: dict[str, list[str]], assigned: dict[str, list[st
                 yield from commands(words[-1], variables, {})
 
 
-def _nodes(tree: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
-    """Yield the simple commands and `for` loops of a syntax tree, in the order of the text."""
-    stack = [tree]
-    while stack:
-        node = stack.pop()
-        if node[:1] in (("cmd",), ("for",)) and len(node) > 3 and isinstance(node[2], tuple):
-            yield node
-        stack += [child for child in reversed(node) if isinstance(child, tuple)]
+def _is_command_or_loop(node: tuple[Any, ...]) -> bool:
+    return node[:1] in (("cmd",), ("for",)) and len(node) > 3 and isinstance(node[2], tuple)
 
 
 def _assignments(nodes: Iterable[tuple[Any, ...]], known: dict[str, list[str]]) -> Iterator[tuple[str, list[str]]]:

@@ -14,6 +14,7 @@ Words are described in `words`. An assignment is `(name, subscript, appends, val
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any
 
@@ -51,6 +52,15 @@ def parse(script: str, dialect: str = ASH, typed: bool = False) -> Node:
 
 
 @lru_cache(maxsize=2048)
+def walk(tree: Node) -> Iterator[Node]:
+    """Yield a syntax tree and every tuple in it, in the order of the text."""
+    stack = [tree]
+    while stack:
+        node = stack.pop()
+        yield node
+        stack += [child for child in reversed(node) if isinstance(child, tuple)]
+
+
 def script(text: str, dialect: str = ASH) -> Node:
     """Parse a script up to its first invalid line, and end it with a node that reports the syntax error.
 
