@@ -64,7 +64,11 @@ def is_signed(authority: str, text: str) -> bool:
     """Return whether a certificate was signed with the key of a CA certificate. Both are in PEM."""
     from k8slab.base.pki import certificates
 
-    found, issuer = certificates.read(text), certificates.read(authority)
+    try:
+        # `certificates.read` accepts more kinds of PEM blocks, so it could verify another one than the callers use.
+        found, issuer = (certificates.parse(certificate_in(one)) for one in (text, authority))
+    except ValueError:
+        return False
     return found is not None and issuer is not None and certificates.is_signed_by(found, issuer.spki)
 
 

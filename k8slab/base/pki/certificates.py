@@ -38,19 +38,20 @@ class Certificate(NamedTuple):
 def read(text: str, der_form: bool = False) -> Certificate | None:
     """Parse the first certificate in PEM or DER data. Return None if there is none."""
     found = [text.encode("utf-8", "surrogateescape")] if der_form else _certificate_blocks(text)
-    return _parse(found[0]) if found else None
+    return parse(found[0]) if found else None
 
 
 def read_all(text: str) -> list[Certificate]:
     """Parse every certificate in a PEM bundle."""
-    return [found for data in _certificate_blocks(text) if (found := _parse(data))]
+    return [found for data in _certificate_blocks(text) if (found := parse(data))]
 
 
 def _certificate_blocks(text: str) -> list[bytes]:
     return [content for kind, content in blocks(text) if kind in ("CERTIFICATE", "TRUSTED CERTIFICATE")]
 
 
-def _parse(data: bytes) -> Certificate | None:
+def parse(data: bytes) -> Certificate | None:
+    """Parse a certificate in DER. Return None if it is invalid."""
     try:
         signed, algorithm, signature = der.read(data).parts
         parts = signed.parts
