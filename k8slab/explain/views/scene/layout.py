@@ -144,9 +144,10 @@ class _Picture:
             return []
         box, answered = places.requests, {answers for _node, _pod, answers in requests.targets}
         problem = "" if answered == {True} else _("some are lost") if True in answered else _("all fail")
-        canvas.rect(
-            "box", box, "card", Tone.BAD.value if problem else "line", radius=10, title=f"Service {requests.service}"
-        )
+        colour = Tone.BAD.value
+        if not problem and any(node in requests.cut_off for node, _pod, _answers in requests.targets):
+            problem, colour = _("may be lost"), Tone.WAITING.value
+        canvas.rect("box", box, "card", colour if problem else "line", radius=10, title=f"Service {requests.service}")
         inner = Rect(box.x + 3, box.y + (4 if problem else 13), box.width - 6, 0)
         title = _("Requests to {service}").format(service=requests.service)
         if requests.is_only_new:
@@ -154,7 +155,7 @@ class _Picture:
         elif width_of(title, is_bold=True) > inner.width:
             title = _("Requests")
         canvas.paragraph("name", inner, title, "ink", 0.5, 1, is_bold=True)
-        canvas.paragraph("problem", inner._replace(y=box.y + 22), problem, Tone.BAD.value, 0.5, 1)
+        canvas.paragraph("problem", inner._replace(y=box.y + 22), problem, colour, 0.5, 1)
         # A node with many of the Pods gets one line for those that answer, and one for the others.
         ends = {
             (node, answers): pod for node, pod, answers in reversed(requests.targets) if node in self._step.machines
@@ -163,7 +164,7 @@ class _Picture:
             route = places.request(
                 places.machines[node], places.nodes.pod_box(self._number, places.machines[node], pod)
             )
-            tone = Tone.GOOD if answers else Tone.BAD
+            tone = Tone.BAD if not answers else Tone.WAITING if node in requests.cut_off else Tone.GOOD
             canvas.line(f"{node}/{answers}", route, tone.value, has_arrow=True, has_flow=True)
         return canvas.shapes
 

@@ -8,6 +8,8 @@ from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.activity import HOLD, Activity, Subject, subject_of
+from k8slab.base.sim.journal import Entry
+from k8slab.engine.cluster.faults.fault_table import inverse_calls
 from k8slab.engine.cluster.faults.power import power_changes
 from k8slab.engine.kubelet.pod.steps import EXITED
 from k8slab.explain.views.scene.model import Container, Tone
@@ -21,7 +23,7 @@ _STARTING = (None, "ContainerCreating", "PodInitializing")
 
 
 class Runtime:
-    """The reader of the kubelets' own records, and of the nodes' power."""
+    """The reader of the kubelets' own records, and of the nodes' power and links."""
 
     def __init__(self, past: Past, moments: list[Moment]) -> None:
         self._past = past
@@ -42,12 +44,31 @@ class Runtime:
     def power(self, moment: Moment) -> dict[str, tuple[bool, int]]:
         """Return for each node that has ever lost power whether it is off, and when that last changed."""
         found: dict[str, tuple[bool, int]] = {}
+        for entry in self._faults_until(moment):
+            off = [name for name, (is_off, _time) in found.items() if is_off]
+            for name, is_off in power_changes(entry, off).items():
+                found |= {name: (is_off, entry.time)} if is_off != (name in off) else {}
+        return found
+
+    def cut_off(self, moment: Moment) -> set[str]:
+        """Return the nodes that a partition or a cut link names, and that still lack one of those links."""
+        cuts: dict[frozenset[str], list[str]] = {}
+        for entry in self._faults_until(moment):
+            verb, targets = entry.data["verb"], entry.data["targets"]
+            if verb in ("partition", "cut_link"):
+                nodes = [one.metadata.name for one in self._past.all("Node", "", moment.revision)]
+                for _verb, *ends in inverse_calls(verb, targets, nodes):
+                    cuts.setdefault(frozenset(ends), []).extend(end for end in ends if end in targets)
+            elif verb == "mend_link":
+                cuts.pop(frozenset(targets), None)
+            elif verb == "heal":
+                cuts.clear()
+        return {name for names in cuts.values() for name in names}
+
+    def _faults_until(self, moment: Moment) -> Iterator[Entry]:
         for entry in self._faults:
             if entry.time <= moment.time and self._fault_steps.get(id(entry.data), 0) <= moment.index:
-                off = [name for name, (is_off, _time) in found.items() if is_off]
-                for name, is_off in power_changes(entry, off).items():
-                    found |= {name: (is_off, entry.time)} if is_off != (name in off) else {}
-        return found
+                yield entry
 
     def containers(self, pod: Any, moment: Moment, booted: int, is_stored: bool) -> list[Container]:
         """Return a Pod's containers. Nothing from before ``booted`` runs. A Pod without a record may have none."""

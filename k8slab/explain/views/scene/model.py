@@ -143,11 +143,13 @@ class Requests(NamedTuple):
     """Where the requests to a Service go: the node and Pod of each ready endpoint, and whether it answers.
 
     With ``is_only_new``, clients keep connections open, so only new connections go to all these endpoints.
+    ``cut_off`` are the nodes that some other nodes cannot reach, so the result depends on where the client is.
     """
 
     service: str
     targets: tuple[tuple[str, str, bool], ...]
     is_only_new: bool = False
+    cut_off: frozenset[str] = frozenset()
 
 
 class Actor(NamedTuple):

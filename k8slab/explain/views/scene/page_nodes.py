@@ -104,4 +104,5 @@ class PageNodes:
             is_drawn = machine is not None and (subject in self._keys or machine.is_off)
             targets.append((place, key, not is_drawn or any(one.is_running for one in containers)))
         is_only_new = subject_of(service) in self._story.with_open_connections
-        return Requests(self._past.privacy.text(service.metadata.name), tuple(targets), is_only_new)
+        cut_off = frozenset(map(self.key, sorted(self._story.runtime.cut_off(moment))))
+        return Requests(self._past.privacy.text(service.metadata.name), tuple(targets), is_only_new, cut_off)
