@@ -234,8 +234,7 @@ def _fields(before: Any, after: Any) -> list[str]:
         path = [one for one in steps if isinstance(one, str)]
         if new is None and steps and isinstance(steps[-1], int):
             # A list that loses an item is removed only if none is left.
-            is_nested = len(path) < len(steps) - 1
-            new = () if is_nested or _at(after, tuple(path)) else None
+            new = () if _counterpart(before, after, steps[:-1]) else None
         if path and not {*path} & {*_BOOKKEEPING}:
             differences.append((path, old, new))
     for path, old, new in sorted(differences, key=lambda one: (one[0][0] == "metadata", one[0][-1].endswith("Time"))):
@@ -250,6 +249,23 @@ def _fields(before: Any, after: Any) -> list[str]:
         else:
             texts.append(f"{name} added" if old is None else f"{name} changed")
     return [*dict.fromkeys(texts)][:2]
+
+
+def _counterpart(before: Any, after: Any, steps: tuple[str | int, ...]) -> Any:
+    """Return what the new version has at a path of the old one. An item of a list is found by its name, if any."""
+    for step in steps:
+        if isinstance(step, str):
+            before, after = _member(before, step), _member(after, step)
+        else:
+            before, items = before[step], after or ()
+            name = _member(before, "name")
+            namesakes = [one for one in items if name and _member(one, "name") == name]
+            after = next(iter(namesakes or items[step:]), None)
+    return after
+
+
+def _member(value: Any, name: str) -> Any:
+    return value.get(name) if isinstance(value, Mapping) else getattr(value, name, None)
 
 
 _BOOKKEEPING = ("resourceVersion", "generation", "managedFields")

@@ -157,6 +157,21 @@ def test_summaries_name_conditions():
     assert summarise(Change(write, "PUT", None, after)) == "created"
 
 
+@pytest.mark.parametrize(("left", "text"), [(["A"], "containers.env changed"), ([], "containers.env removed")])
+def test_a_nested_list_is_removed_only_if_no_item_is_left(left, text):
+    from k8slab.base.sim.causes import Write
+    from k8slab.engine.cluster.causes import summarise
+    from k8slab.engine.cluster.history import Change
+    from k8slab.kube.api.core_v1 import Container, EnvVar, Pod, PodSpec
+
+    def pod(names, order):
+        app = Container(name="app", env=tuple(EnvVar(name=name) for name in names) or None)
+        other = Container(name="other", env=(EnvVar(name="C"),))
+        return Pod(spec=PodSpec(containers=(app, other)[::order]))
+
+    assert summarise(Change(Write(1, 0, "", (), "", "", ""), "PUT", pod(["A", "B"], 1), pod(left, -1))) == text
+
+
 def test_why_leads_a_silent_node_back_to_the_fault_and_the_last_heartbeat():
     lab = Lab(workers=2)
     lab.kubectl("create deployment web --image=nginx --replicas=2", echo=False)
