@@ -131,11 +131,13 @@ def structure_problems(name):
     is_stage, defined = name in STAGES, load_tasks(entry.support)
     notebook = load(entry.path)
     pages = re.findall(r"\]\(https://kubernetes\.io/", source(notebook["cells"][-1]))
+    introduction = next(source(cell) for cell in notebook["cells"] if cell["cell_type"] == "markdown")
     wanted = {
         "a question in a cell with the ID apply": is_stage or any(cell["id"] == "apply" for cell in code),
         "one to three links to kubernetes.io in its last cell": is_stage or 1 <= len(pages) <= 3,
         # Lengths are rounded to five minutes.
         "a length that is not below the estimate": entry.minutes >= estimated_minutes(name) - 2.5,
+        "the length of its metadata in its introduction": f"About {entry.minutes} minutes" in introduction,
         "three tasks before the challenge": is_stage or sum(map(bool, map(task_of, code[:challenge]))) >= 3,
         "one cell for each task in tasks.yaml": sorted(map(task_of, tasks)) == sorted(defined),
         "a hint on each task that is not its whole answer": all(
