@@ -58,7 +58,7 @@ class CourseHook(BuildHookInterface):
             return
         self._folder = tempfile.mkdtemp()
         root, out = Path(self.root), Path(self._folder)
-        release = _module(root, "k8slab/course/structure/release.py")
+        sys.path.insert(0, str(root))
         prefix = "" if self.target_name == "sdist" else "k8slab/content/"
         # `k8slab translations update` writes notebooks/zh/ as a preview. Each learner's copy generates its own.
         previews = [path.with_suffix("") for path in root.glob("notebooks/*.po")]
@@ -69,7 +69,7 @@ class CourseHook(BuildHookInterface):
                 if path.is_file() and not {"__pycache__", ".ipynb_checkpoints", "node_modules"} & set(
                     path.relative_to(root).parts
                 ):
-                    _copy(release, path, out / path.relative_to(root))
+                    _copy(path, out / path.relative_to(root))
             build_data["force_include"][str(out / part)] = prefix + part
         # Only the manual's text is packed, because its pictures would make every download larger.
         manual = (page for page in (root / "docs").rglob("*.md") if page.parent.name != "development")
@@ -81,7 +81,9 @@ class CourseHook(BuildHookInterface):
         shutil.rmtree(getattr(self, "_folder", ""), ignore_errors=True)
 
 
-def _copy(release: Any, source: Path, target: Path) -> None:
+def _copy(source: Path, target: Path) -> None:
+    from k8slab.course.structure import marked_cells, release
+
     target.parent.mkdir(parents=True, exist_ok=True)
     if release.has_requirement_file(source.parent) and source.suffix != ".ipynb":
         if source.name not in release.withheld_files(source.parent):
@@ -90,13 +92,13 @@ def _copy(release: Any, source: Path, target: Path) -> None:
     if source.suffix != ".ipynb":
         shutil.copy(source, target)
         return
-    release.write_notebook(release.release_notebook(release.read_notebook(source)), target)
+    release.write_notebook(release.release_notebook(marked_cells.read_notebook(source)), target)
     if source.name == "exercise.ipynb":
         release.copy_extras(source.parent, target.parent)
 
 
 def _module(root: Path, path: str) -> Any:
-    # By its file: importing the whole course would need all of the package's dependencies.
+    """Load a script that is outside the package."""
     sys.path.insert(0, str(root))
     spec = importlib.util.spec_from_file_location(f"k8slab_{Path(path).stem}", root / path)
     module = importlib.util.module_from_spec(spec)

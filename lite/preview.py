@@ -19,7 +19,7 @@ from bs4.element import PreformattedString
 
 from k8slab.base.i18n import ENGLISH, _, language, using
 from k8slab.base.i18n.editions import editions
-from k8slab.course.structure.release import read_notebook
+from k8slab.course.structure.marked_cells import read_notebook
 from k8slab.course.structure.syllabus import LESSONS
 from lite.inline import add_script
 

@@ -237,7 +237,7 @@ def _folder(given: Path) -> Path:
 
 
 def _release(arguments: argparse.Namespace) -> int:
-    from k8slab.course.structure.release import withheld_note
+    from k8slab.course.structure.author_copy import withheld_note
 
     exercise = _folder(arguments.exercise)
     if note := withheld_note(exercise):

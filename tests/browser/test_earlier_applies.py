@@ -7,7 +7,7 @@ import json
 import pytest
 
 from k8slab.classroom.grader.authoring.skeleton import new_authors_notebook
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from tests.browser.jupyter import Notebook
 
 expect = pytest.importorskip("playwright.sync_api").expect
@@ -59,4 +59,4 @@ def test_applies_in_two_editors_are_graded_in_their_order(chromium, server, fold
 
     assert learner.grade(tmp_path / "submissions", tmp_path / "out", course) == [1]
     assert "canary1" in path.read_text()
-    assert "canary" not in json.dumps(release.release_notebook(release.read_notebook(path)))
+    assert "canary" not in json.dumps(release.release_notebook(marked_cells.read_notebook(path)))

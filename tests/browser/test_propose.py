@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from k8slab.classroom.grader.authoring.skeleton import new_authors_notebook
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from tests.browser import geometry
 from tests.browser.firefox import FIREFOX, Firefox
 from tests.browser.jupyter import Notebook
@@ -25,9 +25,9 @@ def new_exercise(folder, name, task=None):
     """Return the folder of a new exercise. With a task, it has that text in place of the example, and no solution."""
     path = new_authors_notebook(name, folder / name / "exercises", folder / name / "grading")
     if task:
-        notebook = release.read_notebook(path)
+        notebook = marked_cells.read_notebook(path)
         for cell in notebook["cells"]:
-            cell["source"] = {"task1": task, "answer1": release.YAML_PLACEHOLDER}.get(cell["id"], cell["source"])
+            cell["source"] = {"task1": task, "answer1": marked_cells.YAML_PLACEHOLDER}.get(cell["id"], cell["source"])
         release.write_notebook(notebook, path)
     return path.parent
 

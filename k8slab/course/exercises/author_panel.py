@@ -14,7 +14,7 @@ from k8slab.base.installer import install_command
 from k8slab.course.exercises import rehearsal
 from k8slab.course.exercises.author_process import Message, ProposalProcess
 from k8slab.course.exercises.errors import ExerciseError
-from k8slab.course.structure import release
+from k8slab.course.structure import author_copy, marked_cells, release
 from k8slab.errors import K8sLabError
 from k8slab.widgets.proposal import ProposalView
 
@@ -91,7 +91,7 @@ class ProposalPanel:
         headings = []
         with suppress(K8sLabError, OSError):
             headings = _headings(release.read_exercise(self.folder))
-            notes = [*notes, *filter(None, [release.withheld_note(self.folder)])]
+            notes = [*notes, *filter(None, [author_copy.withheld_note(self.folder)])]
         return listed | {"existing": existing, "notes": notes, "headings": headings}
 
     def _show(self, reply: Message) -> None:
@@ -122,7 +122,11 @@ def propose_checks(folder: Path | None = None, namespace: dict[str, Any] | None 
     Raises ExerciseError if that notebook is not the author's copy.
     """
     path = rehearsal.session_notebook(namespace or {}) or (folder or Path.cwd()) / NOTEBOOK
-    if sys.platform == "emscripten" or not path.is_file() or not release.is_author_copy(release.read_notebook(path)):
+    if (
+        sys.platform == "emscripten"
+        or not path.is_file()
+        or not author_copy.is_author_copy(marked_cells.read_notebook(path))
+    ):
         raise ExerciseError(
             _(
                 "this notebook is not the author's copy of an exercise, which `k8slab exercise new --workbench` "

@@ -21,7 +21,7 @@ from k8slab.course.exercises.feedback import Feedback
 from k8slab.course.lessons.lesson import Lesson
 from k8slab.course.records.progress import course_root
 from k8slab.course.structure.content import CourseError, find
-from k8slab.course.structure.release import ReleaseError, read_notebook
+from k8slab.course.structure.marked_cells import ReleaseError, read_notebook
 from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
 

@@ -33,9 +33,9 @@ from k8slab.course.lessons.path import CoursePath, former_notebooks
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY, START, linked, with_current_links
+from k8slab.course.structure.marked_cells import ReleaseError
 from k8slab.course.structure.release import (
     REQUIREMENTS,
-    ReleaseError,
     for_self_study,
     inline_checks,
     release_notebook,

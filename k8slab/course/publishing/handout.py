@@ -18,14 +18,8 @@ from k8slab.course.publishing.stamp import STAMP
 from k8slab.course.records.progress import FOLDER
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY
-from k8slab.course.structure.release import (
-    LESSON,
-    read_notebook,
-    release,
-    release_notebook,
-    with_original,
-    write_notebook,
-)
+from k8slab.course.structure.marked_cells import read_notebook
+from k8slab.course.structure.release import LESSON, release, release_notebook, with_original, write_notebook
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, REPLAY, SUPPORT, Course, read_course
 from k8slab.course.translation import edition
 

@@ -9,14 +9,9 @@ from difflib import get_close_matches
 from pathlib import Path
 
 from k8slab.base import package_data
-from k8slab.course.structure.release import (
-    REQUIREMENTS,
-    ReleaseError,
-    copy_extras,
-    inline_checks,
-    is_author_copy,
-    read_exercise,
-)
+from k8slab.course.structure.author_copy import is_author_copy
+from k8slab.course.structure.marked_cells import ReleaseError
+from k8slab.course.structure.release import REQUIREMENTS, copy_extras, inline_checks, read_exercise
 from k8slab.errors import K8sLabError
 
 

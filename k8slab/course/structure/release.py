@@ -1,11 +1,7 @@
-"""The learner's version of a notebook: no solutions, hidden checks or outputs.
-
-The build hook loads this file on its own, so it imports other modules of the course only for `checks.yaml`.
-"""
+"""The learner's version of a notebook: no solutions, hidden checks or outputs."""
 
 from __future__ import annotations
 
-import ast
 import json
 import re
 from pathlib import Path
@@ -14,17 +10,31 @@ from typing import Any
 from k8slab.base import storage
 from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.base.lazy import lazy_imports
-from k8slab.errors import K8sLabError
+from k8slab.base.moved import forward
+from k8slab.course.structure.author_copy import (
+    solution_files,
+    with_marked_solution,
+    without_author_records,
+)
+from k8slab.course.structure.marked_cells import (
+    BEGIN,
+    HIDDEN,
+    INSTRUCTOR,
+    PUBLIC,
+    ReleaseError,
+    checks_in,
+    kind_of_checks,
+    read_notebook,
+    strip_solution,
+)
 
 with lazy_imports(globals()):
     from k8slab.course.structure import hidden_requirements
 
+__getattr__ = forward(__name__)
+
 #: The file with an exercise's requirements.
 REQUIREMENTS = "checks.yaml"
-BEGIN, END = "### BEGIN SOLUTION", "### END SOLUTION"
-PLACEHOLDER, YAML_PLACEHOLDER = "# Write your answer here.", "# Write your YAML here."
-#: The first lines of the cells that hold the checks of a one-notebook exercise.
-PUBLIC, HIDDEN = "### PUBLIC CHECKS", "### HIDDEN CHECKS"
 #: The subdirectory of a distributed exercise that contains its lesson.
 LESSON = "lesson"
 #: The tag of the cells that explain how to submit. A learner without an instructor does not get them.
@@ -37,77 +47,9 @@ APPLY_CELL = "%%recorded apply-"
 ORIGINAL = "k8slab_original"
 #: The key of a released notebook's `k8slab` metadata with the IDs of its `object_cells`, if there are several.
 OBJECT_CELLS = "answer_cells"
-#: The key of a notebook's `k8slab` metadata that marks the author's copy of an exercise. A release removes it.
-AUTHOR = "author"
-#: The tag of a cell that learners do not get.
-INSTRUCTOR = "instructor"
-#: The tags of the code cells that learners get from an author's copy as they are.
-GIVEN = frozenset({"setup", "task", "check", "starter"})
 
-_EXERCISE_FILES = ("exercise.ipynb", "checks.yaml", "checks.py", "scenario.py", "own.py", "task.md", "assessment.json")
 _REQUIREMENT_FIELD = re.compile(rb"(?<![\w-])(?:checks|hidden|hidden_points)\W*:", re.I)
-_REGION = re.compile(rf"^([ \t]*){BEGIN}[ \t\r]*\n.*?^[ \t]*{END}[ \t\r]*$", re.S | re.M)
 _CREATES = re.compile(r"^(?:kind:|\W*kubectl )|\blab\.apply\(", re.M)
-#: Misspelled markers and those of other tools are recognized too, so that nothing secret is released by mistake.
-_MARKER = re.compile(rf"{BEGIN}|{END}|^[ \t]*#+[ \t]*(?:BEGIN|END)[ _-]*SOLUTIONS?\b.*", re.I | re.M)
-_CHECKS = re.compile(r"^[ \t]*#+[ \t]*(?:BEGIN )?(PUBLIC|HIDDEN)[ _-]*(?:CHECK|TEST)S?[ \t\r#:]*$", re.I | re.M)
-_EXERCISE_CALLS = re.compile(r"(?:\s*exercise\.(?:check|task|hint|rehearse|hand_in)\(.*\))+\s*")
-_PROPOSE_CALL = re.compile(r"^exercise\.propose\(\).*\n?", re.M)
-
-
-class ReleaseError(K8sLabError):
-    """Raised if a notebook cannot be released. The message gives the location of the problem."""
-
-
-def strip_solution(source: str, where: str = "cell") -> str:
-    """Replace every solution region in a cell's source with a placeholder.
-
-    Raises ReleaseError if a region is not closed or a marker is misspelled.
-    """
-
-    def placeholder(region: re.Match[str]) -> str:
-        is_yaml = ("\nkind:" in region[0] and '"""' not in source) or YAML_PLACEHOLDER in region[0]
-        return region[1] + (YAML_PLACEHOLDER if is_yaml else PLACEHOLDER)
-
-    stripped = _REGION.sub(placeholder, source)
-    if marker := _MARKER.search(stripped):
-        raise ReleaseError(f"{where}: found {marker[0].strip()!r}; put each solution between {BEGIN!r} and {END!r}")
-    # The workbench hides a cell that has only comments, so a question keeps its variable.
-    if stripped != source and not re.search(r"(?m)^\s*[^#\s]", stripped):
-        return stripped.replace(PLACEHOLDER, _blank_variables(source) + PLACEHOLDER, 1)
-    return stripped
-
-
-def _blank_variables(source: str) -> str:
-    """Return a blank assignment for each variable, if the code only assigns plain values. A manifest gets none.
-
-    >>> _blank_variables("kind = 'Service'\\ncount = 3")
-    'kind = ""\\ncount = None\\n'
-    """
-    blanks = {}
-    try:
-        for statement in ast.parse(source).body:
-            match statement:
-                case ast.Assign(targets=[ast.Name(id=name)], value=value) if not name.endswith("manifest"):
-                    blanks[name] = '""' if isinstance(ast.literal_eval(value), str) else "None"
-                case _:
-                    return ""
-    except (SyntaxError, ValueError, TypeError):
-        return ""
-    return "".join(f"{name} = {blank}\n" for name, blank in blanks.items())
-
-
-def replace_solution(source: str, solution: str) -> str:
-    """Return a cell's source with its solution region replaced by `solution`.
-
-    Without a region, return only `solution`.
-    """
-    return _REGION.sub(lambda _: solution.rstrip("\n"), source) if BEGIN in source else solution
-
-
-def solution_spans(source: str) -> list[tuple[int, int]]:
-    """Return the start and end of each solution region in a cell's source."""
-    return [region.span() for region in _REGION.finditer(source)]
 
 
 def answer_cells(notebook: dict[str, Any]) -> list[dict[str, Any]]:
@@ -140,103 +82,6 @@ def _has_answer(cell: dict[str, Any]) -> bool:
 
 def _has_tag(cell: dict[str, Any], tag: str) -> bool:
     return tag in cell.get("metadata", {}).get("tags", ())
-
-
-def kind_of_checks(cell: dict[str, Any]) -> str:
-    """Return ``PUBLIC`` or ``HIDDEN`` for a cell that defines checks, and an empty string for any other cell."""
-    kinds = (
-        {kind.upper() for kind in _CHECKS.findall("".join(cell["source"]))} if cell["cell_type"] != "markdown" else ()
-    )
-    return HIDDEN if "HIDDEN" in kinds else PUBLIC if kinds else ""
-
-
-def checks_in(notebook: dict[str, Any], kind: str) -> str:
-    """Return a notebook's ``PUBLIC`` or ``HIDDEN`` checks as the text of a Python file; empty if there are none."""
-    return "\n\n".join(
-        "".join(cell["source"]).rstrip() + "\n" for cell in notebook["cells"] if kind_of_checks(cell) == kind
-    )
-
-
-def is_author_copy(notebook: dict[str, Any]) -> bool:
-    """Return whether a notebook is the author's copy of an exercise, whose solution needs no markers."""
-    return bool(notebook.get("metadata", {}).get("k8slab", {}).get(AUTHOR))
-
-
-def is_recorded(cell: dict[str, Any]) -> bool:
-    """Return whether a cell stores actions in the terminal or on the board, or files."""
-    return cell["cell_type"] == "code" and "".join(cell["source"]).startswith("%%recorded ")
-
-
-def with_marked_solution(notebook: dict[str, Any]) -> dict[str, Any]:
-    """Return an author's copy with markers around its answers, and the tag ``instructor`` on its other solution cells.
-
-    Any other notebook is returned as it is.
-    """
-    if not is_author_copy(notebook):
-        return notebook
-    setup = next((cell for cell in notebook["cells"] if cell["cell_type"] == "code"), None)
-    cells = []
-    for cell in notebook["cells"]:
-        is_own_code = cell["cell_type"] == "code" and not is_recorded(cell) and not kind_of_checks(cell)
-        cells.append(_marked(cell, is_setup=cell is setup) if is_own_code else cell)
-    return {**notebook, "cells": cells}
-
-
-def _marked(cell: dict[str, Any], is_setup: bool) -> dict[str, Any]:
-    source, metadata = _PROPOSE_CALL.sub("", "".join(cell["source"])), cell.get("metadata", {})
-    tags = metadata.get("tags", [])
-    is_given = is_setup or not GIVEN.isdisjoint(tags) or _EXERCISE_CALLS.fullmatch(source)
-    if is_given or INSTRUCTOR in tags or _MARKER.search(source) or re.search(r"(?m)^@check\(", source):
-        return {**cell, "source": source}
-    if "answer" not in tags:
-        return {**cell, "source": source, "metadata": {**metadata, "tags": [*tags, INSTRUCTOR]}}
-    # A cell magic must stay in the first line.
-    magic, body = source.partition("\n")[::2] if source.startswith("%%") else ("", source)
-    return {**cell, "source": f"{magic}\n{BEGIN}\n{body.rstrip()}\n{END}".lstrip("\n")}
-
-
-def without_author_records(notebook: dict[str, Any]) -> dict[str, Any]:
-    """Return an author's copy as an ordinary notebook: with a marked solution, and without recorded cells."""
-    if not is_author_copy(notebook):
-        return notebook
-    cells = [cell for cell in with_marked_solution(notebook)["cells"] if not is_recorded(cell)]
-    about = {name: value for name, value in notebook["metadata"]["k8slab"].items() if name != AUTHOR}
-    return {**notebook, "metadata": {**notebook["metadata"], "k8slab": about}, "cells": cells}
-
-
-def solution_files(exercise: Path) -> list[str]:
-    """Return the paths of the files beside an author's copy that belong to its solution. A release leaves them out.
-
-    These are the files that the solution reads or names, unless the task links to them or the set-up names them.
-    """
-    notebook = read_exercise(exercise) if (exercise / "exercise.ipynb").is_file() else {}
-    if not is_author_copy(notebook):
-        return []
-    solution, given = [], [path.read_text("utf-8", "replace") for path in exercise.glob("scenario.py")]
-    for cell in notebook["cells"]:
-        source, tags = "".join(cell["source"]), cell.get("metadata", {}).get("tags", ())
-        if cell["cell_type"] == "markdown":
-            given += [] if INSTRUCTOR in tags else re.findall(r"\]\(([^)]*)\)", source)
-        elif is_recorded(cell) or solution_spans(source) or INSTRUCTOR in tags:
-            solution.append(source)
-        elif not kind_of_checks(cell):
-            given.append(source)
-    found = []
-    for path in sorted(filter(Path.is_file, exercise.rglob("*"))):
-        name = path.relative_to(exercise).as_posix()
-        mention = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w-]|\.\w)")
-        is_used = any(map(mention.search, solution)) and not any(map(mention.search, given))
-        if is_used and name not in _EXERCISE_FILES:
-            found.append(name)
-    return found
-
-
-def withheld_note(exercise: Path) -> str:
-    """Return a note for the author that names the `solution_files`, or "" if there are none."""
-    names = ", ".join(solution_files(exercise))
-    return (
-        names and f"Learners do not get these files of your solution: {names}. To hand one out, link to it in the task."
-    )
 
 
 def release_notebook(notebook: dict[str, Any]) -> dict[str, Any]:
@@ -324,17 +169,6 @@ def read_exercise(exercise: Path) -> dict[str, Any]:
     if not (exercise / "exercise.ipynb").is_file():
         raise ReleaseError(f"there is no exercise in {exercise}: exercise.ipynb is missing")
     return with_marked_solution(read_notebook(exercise / "exercise.ipynb"))
-
-
-def read_notebook(path: Path) -> dict[str, Any]:
-    """Return a notebook as JSON data. Raises ReleaseError if the file is not a notebook."""
-    try:
-        notebook: dict[str, Any] = json.loads(path.read_bytes())
-        if not all("source" in cell and "cell_type" in cell for cell in notebook["cells"]):
-            raise ValueError("a cell has no source or type")
-    except (ValueError, KeyError, TypeError) as error:
-        raise ReleaseError(f"{path} is not a notebook: {error}") from None
-    return notebook
 
 
 def write_notebook(notebook: dict[str, Any], path: Path) -> None:

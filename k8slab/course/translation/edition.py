@@ -17,7 +17,7 @@ from k8slab.base import textfile
 from k8slab.base.i18n import ENGLISH, language_code, using
 from k8slab.base.i18n.catalogues import CONTEXT, Catalogue
 from k8slab.course.exercises.assessment import write_settings
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY, START
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, Course, Entry, LessonEntry
@@ -64,7 +64,7 @@ def write(course: Course, code: str, out: Path) -> str:
     (out / COURSE_FILE).write_text(yaml.safe_dump(spec, allow_unicode=True, sort_keys=False), encoding="utf-8")
     glossary = formats.glossary(textfile.read(glossary_of(course)), overview.gettext)
     (out / LESSONS / GLOSSARY).write_text(glossary, encoding="utf-8")
-    start = _translated(release.read_notebook(start_of(course)), code, overview)
+    start = _translated(marked_cells.read_notebook(start_of(course)), code, overview)
     if start_of(course).parent != course.root:
         start["cells"][0]["source"][0] = f"# {spec['title']}\n"
     release.write_notebook(start, out / START)
@@ -82,7 +82,7 @@ def _catalogue(code: str, *folders: Path) -> Catalogue:
 def _write_entry(entry: Entry, code: str, out: Path) -> None:
     is_lesson = isinstance(entry, LessonEntry)
     support = out / LESSONS / SUPPORT / entry.name if is_lesson else out / "exercises" / entry.name
-    catalogue, source = _catalogue(code, entry.support), release.read_notebook(entry.path)
+    catalogue, source = _catalogue(code, entry.support), marked_cells.read_notebook(entry.path)
     if entry.support.is_dir():
         shutil.copytree(entry.support, support, ignore=shutil.ignore_patterns("__pycache__", ".ipynb_checkpoints"))
     for name in release.withheld_files(entry.support):

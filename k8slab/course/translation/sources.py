@@ -25,7 +25,7 @@ from k8slab.base.i18n.catalogues import ENGINE, FRONTEND
 from k8slab.course import exam_tasks
 from k8slab.course.exercises.check_files import requirements_in
 from k8slab.course.lessons import short_tasks
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from k8slab.course.structure.content import CourseError, content
 from k8slab.course.structure.links import GLOSSARY
 from k8slab.course.structure.syllabus import Course, Entry, LessonEntry, read_course
@@ -127,16 +127,16 @@ def _overview(course: Course) -> Template:
     formats.fields(yaml_reader.read(course.file), TEXT_FIELDS, template.noting(course.file.name))
     start, glossary = start_of(course), glossary_of(course)
     if course.root.resolve() in start.resolve().parents:
-        formats.notebook(release.read_notebook(start), template.noting(start.name))
+        formats.notebook(marked_cells.read_notebook(start), template.noting(start.name))
     if course.root.resolve() in glossary.resolve().parents:
         formats.glossary(textfile.read(glossary), template.noting(GLOSSARY))
     return template
 
 
 def _public(entry: Entry) -> Template:
-    template, notebook = Template(), release.read_notebook(entry.path)
+    template, notebook = Template(), marked_cells.read_notebook(entry.path)
     formats.notebook(release.release_notebook(notebook), template.noting(entry.path.name))
-    literals.extract(release.checks_in(notebook, release.PUBLIC), template.noting(entry.path.name))
+    literals.extract(marked_cells.checks_in(notebook, marked_cells.PUBLIC), template.noting(entry.path.name))
     for path in sorted(entry.support.glob("*")):
         if path.suffix == ".svg" or path.name in ("checks.py", "own.py", "questions.yaml", "task.md", short_tasks.FILE):
             template.add_file(path)
@@ -146,7 +146,7 @@ def _public(entry: Entry) -> Template:
 
 def _hidden(entry: Entry, folder: Path, public: Template) -> Template:
     template = Template()
-    checks = release.checks_in(release.read_notebook(entry.path), release.HIDDEN)
+    checks = marked_cells.checks_in(marked_cells.read_notebook(entry.path), marked_cells.HIDDEN)
     literals.extract(checks, template.noting(entry.path.name))
     for path in folder.glob("checks.py"):
         template.add_file(path)

@@ -10,7 +10,8 @@ from k8slab.classroom.grader.authoring import course_check
 from k8slab.classroom.grader.intake.sources import open_sources
 from k8slab.cli import main
 from k8slab.course import Exercise
-from k8slab.course.structure.release import ReleaseError, release_notebook
+from k8slab.course.structure.marked_cells import ReleaseError
+from k8slab.course.structure.release import release_notebook
 from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
 

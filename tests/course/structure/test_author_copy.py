@@ -8,7 +8,7 @@ import pytest
 
 from k8slab.classroom.grader.mutation.mutants import mutants_of
 from k8slab.cli import main
-from k8slab.course.structure import release
+from k8slab.course.structure import author_copy, marked_cells, release
 from k8slab.course.structure.new_notebook import new_cell, notebook_text
 
 SETUP = 'from k8slab.course import Exercise\n\nexercise = Exercise("web")\nlab = Lab(files="given.yaml")'
@@ -26,7 +26,7 @@ CELLS = [
     new_cell("code", "terminal", "%%recorded 1a2b\n# kubectl apply -f given.yaml -f linked.yaml\n# kubectl run canary"),
     new_cell("code", "starter", "kind: Pod") | {"metadata": {"tags": ["answer", "starter"]}},
     new_cell("code", "manifest", MANIFEST, "answer") | {"outputs": [OUTPUT]},
-    new_cell("code", "untouched", release.YAML_PLACEHOLDER, "answer"),
+    new_cell("code", "untouched", marked_cells.YAML_PLACEHOLDER, "answer"),
     new_cell("code", "comment", "# kubectl delete pod canary", "answer"),
     new_cell("code", "written", "%%writefile written.yaml\nname: canary", "answer"),
     new_cell("code", "question", 'name = "canary"', "answer"),
@@ -61,7 +61,7 @@ def leaks(folder):
 
 
 def test_learners_get_the_task_and_empty_answers(course):
-    released = release.release_notebook(release.read_notebook(course / "exercises/web/exercise.ipynb"))
+    released = release.release_notebook(marked_cells.read_notebook(course / "exercises/web/exercise.ipynb"))
     assert {cell["id"]: "".join(cell["source"]) for cell in released["cells"][1:]} == {
         "setup": SETUP,
         "starter": "kind: Pod",
@@ -72,7 +72,7 @@ def test_learners_get_the_task_and_empty_answers(course):
         "question": 'name = ""\n# Write your answer here.',
         "check": "exercise.check()\n",
     }
-    assert not release.is_author_copy(released)
+    assert not author_copy.is_author_copy(released)
     assert release.release_notebook(release.read_exercise(course / "exercises/web")) == released
 
 
@@ -96,7 +96,7 @@ def test_no_other_release_has_the_solution(course, tmp_path, option):
     if option == "--nbgrader":
         # nbgrader's source has the marked answers, which nbgrader itself removes.
         (source,) = (tmp_path / "out").rglob("*.ipynb")
-        release.write_notebook(release.release_notebook(release.read_notebook(source)), source)
+        release.write_notebook(release.release_notebook(marked_cells.read_notebook(source)), source)
     assert leaks(tmp_path / "out") == []
 
 
@@ -126,5 +126,5 @@ def test_any_other_notebook_is_released_by_its_markers_alone():
     ],
 )
 def test_a_question_keeps_a_blank_variable(before, solution, fields):
-    source = f"{before}{release.BEGIN}\n{solution}\n{release.END}"
-    assert release.strip_solution(source) == f"{before}{fields}# Write your answer here."
+    source = f"{before}{marked_cells.BEGIN}\n{solution}\n{marked_cells.END}"
+    assert marked_cells.strip_solution(source) == f"{before}{fields}# Write your answer here."

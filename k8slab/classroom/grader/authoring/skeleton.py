@@ -9,9 +9,9 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from k8slab.base import package_data, storage
+from k8slab.course.structure.marked_cells import BEGIN, END, HIDDEN, PUBLIC
 from k8slab.course.structure.new_notebook import new_cell as new_cell
 from k8slab.course.structure.new_notebook import notebook_text as notebook_text
-from k8slab.course.structure.release import BEGIN, END, HIDDEN, PUBLIC
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, SUPPORT, LessonEntry, read_course
 from k8slab.errors import K8sLabError
 

@@ -16,7 +16,7 @@ from k8slab.classroom.grader.intake.sources import Sources, open_exercise
 from k8slab.course.exercises.assessment import assessment_of
 from k8slab.course.project import files as project
 from k8slab.course.publishing.handout import LINK
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from k8slab.course.structure.content import content
 from k8slab.errors import K8sLabError
 
@@ -69,7 +69,7 @@ def _write(sources: Sources, out: Path, is_bundled: bool) -> tuple[Path, list[st
     files: dict[str, str | bytes] = dict(starter)
     for path in rubric.paths[1:]:
         files.setdefault(
-            path if is_yaml(path) else f"{path.strip('/*')}/manifest.yaml", f"{release.YAML_PLACEHOLDER}\n"
+            path if is_yaml(path) else f"{path.strip('/*')}/manifest.yaml", f"{marked_cells.YAML_PLACEHOLDER}\n"
         )
     command = "k8slab check"
     if not is_bundled or assessment_of(exercise):
@@ -113,7 +113,7 @@ def _starter_files(rubric: Rubric, cells: list[dict[str, Any]]) -> tuple[str, di
         cell for cell in code if "setup" not in _tags(cell)
     ]
     texts = (re.sub(r"\A%%apply.*\n", "", "".join(cell["source"])) for cell in answers)
-    text = "\n---\n".join(one.strip("\n") for one in texts if _MANIFEST.match(one)) or release.YAML_PLACEHOLDER
+    text = "\n---\n".join(one.strip("\n") for one in texts if _MANIFEST.match(one)) or marked_cells.YAML_PLACEHOLDER
     place = first if is_yaml(first) else f"{first.strip('/*') or 'k8s'}/"
     return place, {place if is_yaml(place) else f"{place}manifest.yaml": f"{text}\n"}
 

@@ -21,7 +21,7 @@ from k8slab.classroom.grader.checks.rubric import Rubric, RubricError, load_rubr
 from k8slab.classroom.grader.intake.python_checks import former_checks, restore_python
 from k8slab.course.exercises import assessment
 from k8slab.course.exercises.check_files import has_checks, load_checks, requirements_in
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from k8slab.course.structure.content import content
 from k8slab.course.structure.syllabus import read_course
 from k8slab.engine.cluster.build import version
@@ -146,7 +146,7 @@ def is_one_notebook(exercise: Path) -> bool:
     """Return whether the checks of the exercise in a folder are in its notebook."""
     if not (exercise / "exercise.ipynb").is_file():
         return False
-    return any(map(release.kind_of_checks, release.read_exercise(exercise)["cells"]))
+    return any(map(marked_cells.kind_of_checks, release.read_exercise(exercise)["cells"]))
 
 
 @contextmanager
@@ -197,7 +197,7 @@ def _write(
     if about.setdefault("exercise", name) != name:
         raise RubricError(f"{exercise}/exercise.ipynb calls itself {about['exercise']!r} in its metadata: use {name!r}")
     about |= {"lesson": lesson} if lesson else {}
-    cells = [cell for cell in notebook["cells"] if not release.kind_of_checks(cell)]
+    cells = [cell for cell in notebook["cells"] if not marked_cells.kind_of_checks(cell)]
     release.write_notebook({**notebook, "cells": cells}, sources.exercises / name / "exercise.ipynb")
     release.copy_extras(exercise, sources.exercises / name)
     if has_requirements := release.has_requirement_file(exercise):
@@ -210,13 +210,14 @@ def _write(
         if table is None:
             raise RubricError(
                 f"{exercise} has no hidden checks and no {release.REQUIREMENTS}: run `k8slab exercise propose`, or add "
-                f"[exercises.{name}] to grading/{TABLES}, or a cell that begins with {release.HIDDEN!r} to its notebook"
+                f"[exercises.{name}] to grading/{TABLES}, or a cell that begins with {marked_cells.HIDDEN!r} "
+                "to its notebook"
             )
         return table
     if not has_checks(sources.exercises / name):
-        raise RubricError(f"{exercise} has no public checks: add a cell that begins with {release.PUBLIC!r}")
+        raise RubricError(f"{exercise} has no public checks: add a cell that begins with {marked_cells.PUBLIC!r}")
     derived = _derived_table(exercise, notebook)
-    if text := release.checks_in(notebook, release.HIDDEN):
+    if text := marked_cells.checks_in(notebook, marked_cells.HIDDEN):
         if (sources.rubrics / name / "checks.py").exists():
             raise RubricError(f"{name} has hidden checks both in {hidden} and in its notebook: remove one of them")
         (sources.rubrics / name).mkdir(exist_ok=True)
@@ -227,7 +228,9 @@ def _write(
 
 def _derived_table(exercise: Path, notebook: dict[str, Any]) -> dict[str, Any]:
     """Return the title and the answers of a one-notebook exercise, from its heading and its checks."""
-    texts = filter(None, (release.checks_in(notebook, kind) for kind in (release.PUBLIC, release.HIDDEN)))
+    texts = filter(
+        None, (marked_cells.checks_in(notebook, kind) for kind in (marked_cells.PUBLIC, marked_cells.HIDDEN))
+    )
     checks = [check for text in texts for check in load_checks(exercise / "exercise.ipynb", text)]
     names = dict.fromkeys(answer for check in checks for answer in check.answers)
     markdown = (cell for cell in notebook["cells"] if cell["cell_type"] == "markdown")

@@ -26,7 +26,7 @@ from k8slab.course.checks.shortcuts import without_shortcuts
 from k8slab.course.checks.task import filled
 from k8slab.course.exercises.learner_values import own_values
 from k8slab.course.exercises.shell import is_skipped
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from k8slab.engine.cluster.cluster import enter_recorded
 from k8slab.errors import K8sLabError
 from k8slab.notebook.lab import Lab
@@ -117,15 +117,15 @@ def source_of(cell: dict[str, Any]) -> str:
 
 def is_solution(cell: dict[str, Any]) -> bool:
     """Return whether a cell is part of the solution."""
-    is_marked = bool(release.solution_spans(source_of(cell))) or "instructor" in _tags(cell)
-    return cell["cell_type"] == "code" and (is_marked or release.is_recorded(cell))
+    is_marked = bool(marked_cells.solution_spans(source_of(cell))) or "instructor" in _tags(cell)
+    return cell["cell_type"] == "code" and (is_marked or marked_cells.is_recorded(cell))
 
 
 def assigned(cell: dict[str, Any]) -> list[str]:
     """Return the variables that an answer cell sets for learners to fill in."""
-    if not release.solution_spans(source_of(cell)):
+    if not marked_cells.solution_spans(source_of(cell)):
         return []
-    given = release.strip_solution(source_of(cell))
+    given = marked_cells.strip_solution(source_of(cell))
     return [name for name in re.findall(r"(?m)^(\w+) *=(?!=)", given) if _is_assigned(name, source_of(cell))]
 
 
@@ -164,7 +164,7 @@ def _task_texts(exercise: Path, cells: list[dict[str, Any]], tasks: list[int]) -
     for cell, number in zip(cells, tasks, strict=True):
         if cell["cell_type"] == "markdown" and not {"instructor", release.SUBMISSION} & {*_tags(cell)}:
             if not source_of(cell).startswith("## Before you submit"):
-                parts[number] += release.strip_solution(source_of(cell)) + "\n\n"
+                parts[number] += marked_cells.strip_solution(source_of(cell)) + "\n\n"
         elif ".task()" in source_of(cell) and (exercise / "task.md").is_file():
             parts[number] += textfile.read(exercise / "task.md") + "\n\n"
     return parts
@@ -178,14 +178,17 @@ def run_solution(exercise: Path, template: Template) -> Solution:
     if not any(map(is_solution, cells)):
         raise K8sLabError(
             f"{exercise.name} has no solution yet. Solve the task in its notebook and save it. "
-            f"In a notebook that k8slab did not create, put the solution between {release.BEGIN!r} and {release.END!r}."
+            "In a notebook that k8slab did not create, put the solution between "
+            f"{marked_cells.BEGIN!r} and {marked_cells.END!r}."
         )
     variables = {name: task for cell, task in zip(cells, tasks, strict=True) for name in assigned(cell)}
     run = _run_cells(exercise, cells, list(variables), template)
     journal, _ = without_shortcuts(scenario, run.journal)
     lab = relive(Journal(journal.entries[: run.start]), scenario)
     untouched = lab.fork()
-    cell_tasks = {end: None if release.is_recorded(cells[index]) else tasks[index] for end, index in run.ends.items()}
+    cell_tasks = {
+        end: None if marked_cells.is_recorded(cells[index]) else tasks[index] for end, index in run.ends.items()
+    }
     items, steps = _replay(lab, journal, run.start, cell_tasks)
     for one in (lab, untouched):
         one.settle(QUIET, SETTLING)
@@ -213,7 +216,7 @@ class _Run(NamedTuple):
 
 def _run_cells(exercise: Path, cells: list[dict[str, Any]], variables: list[str], template: Template) -> _Run:
     code = [(index, one) for index, one in enumerate(cells) if one["cell_type"] == "code"]
-    code = [(index, one) for index, one in code if not is_skipped(one) and not release.kind_of_checks(one)]
+    code = [(index, one) for index, one in code if not is_skipped(one) and not marked_cells.kind_of_checks(one)]
     # The stored files must exist before any cell reads them.
     code.sort(key=lambda one: not source_of(one[1]).startswith(release.FILES_CELL))
     start, notes, text = 0, [], ""

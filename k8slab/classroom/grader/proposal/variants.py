@@ -16,14 +16,14 @@ from k8slab.classroom.grader.mutation.manifests import manifest_edits
 from k8slab.classroom.grader.mutation.mutants import Mutant, Notebook, equivalents_of, mutants_of
 from k8slab.classroom.grader.proposal.context import Context, capitalized, images_of, listed
 from k8slab.classroom.grader.proposal.solution import Exec, Solution, Step, assigned, is_solution, source_of
-from k8slab.course.structure import release
+from k8slab.course.structure import marked_cells, release
 from k8slab.kube.api import codec
 
 #: A sample's texts by cell ID, or its fields in `right.yaml`.
 Cells = dict[str, Any]
 SCRIPT = "the same objects from manifests"
 _TEST_POD = "kubectl run test-client --image=busybox:1.37 -- sleep 3600"
-_MARKERS = re.compile(rf"(?m)^[ \t]*(?:{release.BEGIN}|{release.END})[ \t]*$\n?")
+_MARKERS = re.compile(rf"(?m)^[ \t]*(?:{marked_cells.BEGIN}|{marked_cells.END})[ \t]*$\n?")
 _TOKEN = re.compile(r"[\w/*][\w./*%-]*")
 
 
@@ -60,7 +60,7 @@ class Variants:
 
     def _cells(self) -> Iterator[tuple[int, dict[str, Any]]]:
         cells = enumerate(self.base["cells"])
-        return ((index, one) for index, one in cells if is_solution(one) and not release.is_recorded(one))
+        return ((index, one) for index, one in cells if is_solution(one) and not marked_cells.is_recorded(one))
 
     def _renamed(self) -> Iterator[Mutant]:
         """Yield the solution with other names for the objects whose names the task does not have at all."""
@@ -82,7 +82,7 @@ class Variants:
 
     def _with_test_pod(self) -> Iterator[Mutant]:
         for index, cell in [pair for pair in self._cells() if not assigned(pair[1])][-1:]:
-            if release.solution_spans(source_of(cell)):
+            if marked_cells.solution_spans(source_of(cell)):
                 yield Mutant("an extra test Pod", EQUIVALENT, {index: [source_of(cell), _TEST_POD]})
 
     def _blank_answers(self) -> Iterator[Mutant]:
@@ -152,13 +152,13 @@ class Variants:
                 continue
             if len(sources) == 1 and not self.is_script and (replacement := _replacement(old, sources[0])):
                 cells[cell["id"]] = {"replace": list(replacement)}
-            elif release.solution_spans(old) in ([], [(0, len(old))]):
+            elif marked_cells.solution_spans(old) in ([], [(0, len(old))]):
                 texts = [(_MARKERS.sub("", one).strip("\n") + "\n").lstrip("\n") for one in sources]
                 cells[cell["id"]] = texts if texts[1:] else texts[0]
-            elif len(sources) > 1 or len(release.solution_spans(sources[0])) != 1:
+            elif len(sources) > 1 or len(marked_cells.solution_spans(sources[0])) != 1:
                 return None
             else:
-                ((start, end),) = release.solution_spans(sources[0])
+                ((start, end),) = marked_cells.solution_spans(sources[0])
                 cells[cell["id"]] = _MARKERS.sub("", sources[0][start:end])
         return cells
 
@@ -183,7 +183,7 @@ def _common(one: list[str], other: list[str]) -> int:
 
 def _script_cells(solution: Solution) -> Cells:
     """Return the texts that replace the solution's cells by one script. There are none without a cell for it."""
-    cells = [one for one in solution.notebook["cells"] if is_solution(one) and not release.is_recorded(one)]
+    cells = [one for one in solution.notebook["cells"] if is_solution(one) and not marked_cells.is_recorded(one)]
     cells = [one for one in cells if "id" in one and not assigned(one)]
     steps = solution.steps
     if not cells or not steps:
@@ -198,7 +198,9 @@ def _script_cells(solution: Solution) -> Cells:
 
 def _with_script(notebook: Notebook, script: Cells) -> Notebook:
     """Return a notebook in which a script replaces the solution. It keeps the markers, between which mutants differ."""
-    marked: dict[str | int, str] = {name: f"{release.BEGIN}\n{text}{release.END}" for name, text in script.items()}
+    marked: dict[str | int, str] = {
+        name: f"{marked_cells.BEGIN}\n{text}{marked_cells.END}" for name, text in script.items()
+    }
     return RightSolution(SCRIPT, marked).notebook(notebook)
 
 
