@@ -21,8 +21,10 @@ from tests.base.storage.kinds import (  # noqa: E402
     labs,
     lessons,
     links,
+    lti,
     notebooks,
     project,
+    proposals,
 )
 
 KINDS = [
@@ -48,6 +50,8 @@ KINDS = [
     gradebook.Gradebook,
     hub.HandedIn,
     hub.ReturnedFeedback,
+    lti.LtiFiles,
+    proposals.ProposedChecks,
 ]
 FAULTS = ["kill", "full_disk", "second_writer", "largest_size"]
 

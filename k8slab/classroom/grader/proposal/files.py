@@ -57,18 +57,20 @@ def write(exercise: Path, rubrics: Path, chosen: Mapping[str, Proposal], outcome
     ]
     paths = paths_of(exercise, rubrics)
     files, edited = dict(zip(paths, map(stamped, texts), strict=True)), list(filter(has_edits, paths))
-    kept, notes = [] if replace else edited, []
+    kept, copies, notes = [] if replace else edited, {}, []
     for path in edited:
         if replace:
             names = (paths[1].parent / REPLACED / f"{path.name}.{number}.bak" for number in count(1))
             copy = next(one for one in names if not one.exists())
-            files[copy] = path.read_text(encoding="utf-8", errors="replace")
+            copies[copy] = path.read_text(encoding="utf-8", errors="replace")
             notes.append(f"Your earlier {path.name} is now {shown(copy)}.")
         else:
             del files[path]
             notes.append(
                 f"The samples in your {path.name} may get other points now. `k8slab exercise check` shows that."
             )
+    # The copies are written first, so that a crash between two folders cannot lose the author's edits.
+    write_files(copies)
     write_files(files)
     return Written([shown(one) for one in paths if one in files], list(map(shown, kept)), notes)
 
