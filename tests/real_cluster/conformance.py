@@ -21,13 +21,11 @@ from collections import Counter
 from itertools import groupby
 from pathlib import Path
 
-import yaml
-
 from k8slab import Lab
 from k8slab.course.checks.prepared import prepare
 from k8slab.kernel.cells import is_manifest
 from tests.notebooks.lessons import COURSE, NAMES, STAGES, cells, source, tags
-from tests.real_cluster import download
+from tests.real_cluster import accepted, download
 from tests.real_cluster.control_plane import MISSING, VERSION, ControlPlane, eventually
 
 #: Stages need the learner's Python components. Outages need kubelets, traffic and `lab.fork`.
@@ -64,7 +62,6 @@ MASKS = [
     (r"eyJ[\w-]+\.[\w-]+\.[\w-]+", "TOKEN"),
     (r"(?<=\S)[ \t]+", " "),
 ]
-DIFFERENCES = yaml.safe_load(Path(__file__).with_name("differences.yaml").read_text(encoding="utf-8"))
 
 
 def steps(name):
@@ -240,13 +237,7 @@ def result(side, folder, commands, stdin, target):
 def explain(line, real, simulated):
     """Return the names of the listed differences that apply to two results, and the lines that none explains."""
     changed = [row for row in list(difflib.unified_diff(real, simulated, n=0))[2:] if not row.startswith("@@")]
-    applied = []
-    for name, listed in DIFFERENCES.items():
-        if re.search(listed.get("command", ""), line):
-            rest = [row for row in changed if not re.search(listed["lines"], row)]
-            applied += [name] * (rest != changed)
-            changed = rest
-    return applied, changed
+    return accepted.explain(line, changed, "lessons")
 
 
 def compare(name, sides, folders, counts, listed):
@@ -322,7 +313,7 @@ def compare_lessons(names):
             counts += found
             listed += applied
     for name, count in listed.items():
-        print(f"{count:4} × {name}: {DIFFERENCES[name]['reason']}")
+        print(f"{count:4} × {name}: {accepted.DIFFERENCES[name].reason}")
     print(
         f"Compared {counts.total() - counts['not run']} commands of {len(names or LESSONS)} lessons with v{VERSION}: "
         f"{counts['same']} with the same output, {counts['same error']} with the same error, "

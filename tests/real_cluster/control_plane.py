@@ -164,6 +164,10 @@ class ControlPlane(contextlib.ExitStack):
         self._processes.remove(process)
         process.send_signal(signal)
 
+    def clients(self):
+        """Return the processes of the scheduler and the controller managers."""
+        return [each for each in self._processes if each.args[0].name not in ("etcd", "kube-apiserver")]
+
     def check_running(self):
         """Fail with the end of a program's log if that program has exited."""
         for process in self._processes:
@@ -190,11 +194,12 @@ class ControlPlane(contextlib.ExitStack):
         path.write_text(yaml.safe_dump(content))
         return path
 
-    def run(self, words, stdin="", cwd=None, kubeconfig=None):
+    def run(self, words, stdin="", cwd=None, kubeconfig=None, program=None):
         """Run the real kubectl, by default as the administrator, and return the finished process."""
         environment = {"HOME": str(self.folder), "KUBECONFIG": str(kubeconfig or self.admin), "PATH": os.defpath}
         options = {"input": stdin, "capture_output": True, "text": True, "timeout": 120}
-        return subprocess.run([self.programs / "kubectl", *words], env=environment, cwd=cwd, check=False, **options)
+        program = program or self.programs / "kubectl"
+        return subprocess.run([program, *words], env=environment, cwd=cwd, check=False, **options)
 
     def kubectl(self, command, stdin=""):
         """Return the output of a command that must succeed."""

@@ -1,50 +1,109 @@
 # The accepted differences between the real control plane (v1.34) and the lab (v1.37), for `make conformance`.
-# An entry explains the differing lines that match `lines`, of the commands that match `command`.
-# A line begins with "-" if only the real side prints it, and with "+" if only the lab does.
+# A differing line begins with "-" if only the real side has it, and with "+" if only the lab does.
+# A pull request or a file is one of kubernetes/kubernetes.
+#
+#   reason   Why the two sides differ.
+#   cause    version (the default), race, stand-in (for kubelets or the provisioner), set-up, or lab.
+#   source   What shows the change since v1.34. Each difference between versions needs one.
+#   only     lessons or sequences, if the entry is for one comparison. The lessons use kubectl v1.34, the sequences v1.37.
+#   command  A pattern to search for in the command. The objects at the end of a sequence have an empty command.
+#   lines    A pattern for the differing lines that the entry explains.
+#   part     Instead of `lines`: a pattern for a part of a line. The rest must be equal on both sides.
+
+# The control plane has changed.
 terminatingReplicas:
   lines: '^\+.*terminatingReplicas'
   reason: Deployments and ReplicaSets have this status field since v1.35.
+  source: Pull request 133087
 MutatingAdmissionPolicy:
   command: api-resources
   lines: '^\+mutatingadmissionpolic'
   reason: The API is served by default since v1.36.
-Kube-Proxy Version:
-  command: describe (node|no)\b
-  lines: '^- +Kube-Proxy Version:'
-  reason: kubectl v1.34 still prints this empty, deprecated field.
-verbose log:
-  command: ' -v[= ]\d'
-  lines: '^.I\d{4} '
-  reason: Not a version difference. The lab's kubectl logs only its requests, without the client's start-up messages.
+  source: The feature gate MutatingAdmissionPolicy in staging/src/k8s.io/apiserver/pkg/features/kube_features.go
 SECRETS column:
   command: get (serviceaccounts?|sa)\b
   lines: '^(-NAME SECRETS AGE|\+NAME AGE|-\S+ 0 AGE|\+\S+ AGE)$'
   reason: Newer API servers no longer print this column for ServiceAccounts.
-scale of a missing object:
-  command: ^kubectl scale
-  lines: '^(-error: no objects passed to scale|\+Error from server \(NotFound\):) \S+ "\S+" not found$'
-  reason: kubectl v1.34 words the error differently from v1.36.
-rollout undo:
-  command: rollout undo
-  lines: "^\\+Warning: resource \\S+ was previously managed with 'kubectl apply'"
-  reason: kubectl v1.36 has this warning, and v1.34 does not.
-Events of several objects:
-  command: describe (?!.*--show-events)
-  lines: '^-Events: <none>$'
-  reason: Newer versions of kubectl describe show the Events of several objects only with --show-events.
-leader Lease:
-  command: get leases? .*kube-controller-manager
-  lines: '^(-.*"kube-controller-manager" not found|\+NAME HOLDER AGE|\+kube-controller-manager .*)$'
-  reason: Not a version difference. The real controller manager runs without leader election here.
+  source: Pull request 117160
 kinds of v1.37:
   command: api-resources|api-versions|apiservice
   lines: '^\+(clustertrustbundles|podcertificaterequests|devicetaintrules|storageversionmigrations|(v1\.)?storagemigration\.k8s\.io)\b'
   reason: These APIs are served by default since v1.37.
-thresholds of a probe:
-  command: describe|rollout history
-  lines: '^(-.* #success=\d+ #failure=\d+|\+.* successThreshold=\d+ failureThreshold=\d+)$'
-  reason: kubectl v1.37 prints them by the names of their fields.
+  source: Pull requests 139437, 139579, 138676 and 138560
 columns of CustomResourceDefinitions:
   command: get (crds?|customresourcedefinitions?)\b
   lines: '^(-NAME CREATED AT|-\S+ TIME|\+NAME SCOPE VERSIONS CREATED AT|\+\S+ (Namespaced|Cluster) \S+ TIME)$'
   reason: The API server has the columns SCOPE and VERSIONS since v1.37.
+  source: Pull request 131599
+maxUnavailable of a StatefulSet:
+  only: sequences
+  lines: '^\+(StatefulSet/\S+\.rollingUpdate\.maxUnavailable =|MaxUnavailable:) 1$'
+  reason: The field defaults to 1 since v1.37.
+  source: Pull request 139466
+startTime of a suspended Job:
+  only: sequences
+  lines: '^-(Job/\S+\.status\.startTime = "TIME"|Start Time: TIME|Duration: AGE)$'
+  reason: Suspending a Job clears the field since v1.36.
+  source: The feature gate MutableSchedulingDirectivesForSuspendedJobs, and "Suspending a Job" on kubernetes.io
+
+# kubectl has changed.
+Kube-Proxy Version:
+  only: lessons
+  command: describe (node|no)\b
+  lines: '^- +Kube-Proxy Version:'
+  reason: kubectl v1.34 still prints this empty, deprecated field.
+  source: Commit 456c00e8c of kubernetes/kubectl
+scale of a missing object:
+  only: lessons
+  command: ^kubectl scale
+  lines: '^(-error: no objects passed to scale|\+Error from server \(NotFound\):) \S+ "\S+" not found$'
+  reason: kubectl v1.34 words the error differently from v1.36.
+  source: Commit 848d63d83 of kubernetes/kubectl
+rollout undo:
+  only: lessons
+  command: rollout undo
+  lines: "^\\+Warning: resource \\S+ was previously managed with 'kubectl apply'"
+  reason: kubectl v1.36 has this warning, and v1.34 does not.
+  source: Commit c72d4565f of kubernetes/kubectl
+Events of several objects:
+  only: lessons
+  command: describe (?!.*--show-events)
+  lines: '^-Events: <none>$'
+  reason: Newer versions of kubectl describe show the Events of several objects only with --show-events.
+  source: Commit b902e4389 of kubernetes/kubectl
+thresholds of a probe:
+  only: lessons
+  command: describe|rollout history
+  lines: '^(-.* #success=\d+ #failure=\d+|\+.* successThreshold=\d+ failureThreshold=\d+)$'
+  reason: kubectl v1.37 prints them by the names of their fields.
+  source: Commit 5c1c16b00 of kubernetes/kubectl
+
+# No version has changed these.
+verbose log:
+  cause: lab
+  only: lessons
+  command: ' -v[= ]\d'
+  lines: '^.I\d{4} '
+  reason: The lab's kubectl logs only its requests, without the client's start-up messages.
+leader Lease:
+  cause: set-up
+  only: lessons
+  command: get leases? .*kube-controller-manager
+  lines: '^(-.*"kube-controller-manager" not found|\+NAME HOLDER AGE|\+kube-controller-manager .*)$'
+  reason: The real controller manager runs without leader election here.
+Events of kubelets and the provisioner:
+  cause: stand-in
+  only: sequences
+  lines: '^\+Event .* from (kubelet|k8s\.io/minikube-hostpath_\S+)$'
+  reason: The stand-ins record no Events.
+description of a Pod:
+  cause: stand-in
+  only: sequences
+  command: ^kubectl describe pod/
+  lines: '^.(Container ID|Image ID|State|Last State|Started|Finished|Reason|Message|Exit Code|Restart Count|Type Status|PodReadyToStartContainers|Initialized)\b'
+  reason: The stand-in for kubelets writes only a part of a container's status, and only the conditions for readiness.
+generation of an EndpointSlice:
+  cause: race
+  only: sequences
+  lines: '^.EndpointSlice/\S+\.metadata\.generation = '
+  reason: Timing decides how many changes of Pods share one write.

@@ -1,0 +1,53 @@
+"""The lab's side: each sequence runs in its own copy of a lab."""
+
+import functools
+import shlex
+from collections.abc import Iterable
+
+import msgspec
+
+from k8slab import Lab
+from tests.real_cluster.differential.backoff import JobBackoff
+from tests.real_cluster.differential.recording import Answer, Recording
+from tests.real_cluster.differential.resources import API_PATHS, home_of, namespace_name, subject_of
+from tests.sequences.placeholders import fill
+from tests.sequences.steps import Kubectl, Manifest
+
+NAMESPACE = namespace_name(0)
+#: The simulated seconds after each command, and at the end. Their sum stays below a Deployment's progress deadline.
+AFTER_COMMAND, AT_END = 25, 150
+#: The resources that hash names, placeholders and the wait for Jobs need after each command.
+WATCHED = ("replicasets", "controllerrevisions", "events", "jobs")
+
+
+@functools.cache
+def _booted() -> Lab:
+    lab = Lab(workers=2)
+    lab.kubectl(["create", "namespace", NAMESPACE], echo=False)
+    lab.run(AFTER_COMMAND)
+    return lab
+
+
+def play_in_lab(steps: Iterable[Kubectl]) -> Recording:
+    lab, recording, backoff = _booted().fork(), Recording(), JobBackoff()
+    for step in steps:
+        command = fill(step.command, NAMESPACE, lambda: _objects(lab, ("pods", "persistentvolumes")))
+        stdin = fill(step.stdin, NAMESPACE, lambda: _objects(lab, ("pods", "persistentvolumes")))
+        output = lab.kubectl(["-n", NAMESPACE, *shlex.split(command)], stdin, echo=False)
+        recording.answers.append(Answer(step, output.exit_code, output.stdout + output.stderr))
+        lab.run(AFTER_COMMAND)
+        while backoff.is_waiting(_objects(lab, ("jobs",)), lab.cluster.clock.now / 1e6):
+            lab.run(AFTER_COMMAND)
+        recording.note_hashes(_objects(lab, WATCHED))
+    lab.run(AT_END)
+    return recording.finish(_objects(lab, API_PATHS), NAMESPACE)
+
+
+def _objects(lab: Lab, plurals: Iterable[str]) -> list[Manifest]:
+    """Return the sequence's objects. All provisioned volumes are among them, because the lab runs no other."""
+    found = []
+    for plural in plurals:
+        for obj in msgspec.json.decode(msgspec.json.encode(list(lab.list(plural, None)))):
+            if home_of(obj) == NAMESPACE or subject_of(obj).get("name", "").startswith("pvc-"):
+                found.append(obj)
+    return found
