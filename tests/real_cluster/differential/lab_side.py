@@ -9,7 +9,7 @@ import msgspec
 from k8slab import Lab
 from tests.real_cluster.differential.backoff import JobBackoff
 from tests.real_cluster.differential.recording import Answer, Recording
-from tests.real_cluster.differential.resources import API_PATHS, home_of, namespace_name, subject_of
+from tests.real_cluster.differential.resources import API_PATHS, home_of, namespace_name
 from tests.sequences.placeholders import fill
 from tests.sequences.steps import Kubectl, Manifest
 
@@ -44,10 +44,14 @@ def play_in_lab(steps: Iterable[Kubectl]) -> Recording:
 
 
 def _objects(lab: Lab, plurals: Iterable[str]) -> list[Manifest]:
-    """Return the sequence's objects. All provisioned volumes are among them, because the lab runs no other."""
+    """Return the sequence's objects. All volumes are among them, because the lab runs no other sequence."""
     found = []
     for plural in plurals:
         for obj in msgspec.json.decode(msgspec.json.encode(list(lab.list(plural, None)))):
-            if home_of(obj) == NAMESPACE or subject_of(obj).get("name", "").startswith("pvc-"):
+            if home_of(obj) == NAMESPACE or _is_about_volume(obj):
                 found.append(obj)
     return found
+
+
+def _is_about_volume(obj: Manifest) -> bool:
+    return obj.get("involvedObject", obj)["kind"] == "PersistentVolume"
