@@ -4,11 +4,12 @@ import re
 import subprocess
 import sys
 from pathlib import Path
-from urllib.parse import unquote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 import pytest
 
 from lite.start import copy_manual
+from tests.browser.jupyter import CHROMIUM, FLAGS
 
 ROOT = Path(__file__).parents[2]
 
@@ -79,6 +80,31 @@ def test_exam_coverage_is_generated(pages):
     (html,) = (html for page, html in pages.items() if page.name == "curriculum.html")
     assert "27 of its 27 competencies" in html
     assert re.search(r"Multi-container Pods.*?\d+\. Pods", html, re.S)
+
+
+#: Queries as readers type them, each with the heading of the section that answers it.
+QUESTIONS = {
+    "why is my pod pending": "Why is my Pod Pending?",
+    "Pods stuck in Pending?": "Why is my Pod Pending?",
+    "CrashLoopBackOff": "Why is my Pod in CrashLoopBackOff?",
+    "my pod keeps crashing": "Why is my Pod in CrashLoopBackOff?",
+    "ImagePullBackOff": "Why is my Pod in ImagePullBackOff?",
+    "service not reachable": "Why is my Service not reachable?",
+    # Sphinx's own ranking answers the other queries.
+    "late work": "Late work",
+}
+
+
+@pytest.mark.browser
+@pytest.mark.skipif(not Path(CHROMIUM).exists(), reason=f"no Chromium at {CHROMIUM}")
+def test_the_first_search_result_answers_a_common_question(manual):
+    with pytest.importorskip("playwright.sync_api").sync_playwright() as playwright:
+        page = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS).new_page()
+        for query, heading in QUESTIONS.items():
+            page.goto(f"{(manual / 'search.html').as_uri()}?q={quote(query)}")
+            link = urlsplit(page.locator("ul.search a").first.get_attribute("href"))
+            html = (manual / link.path).read_text("utf-8")
+            assert re.search(rf'id="{link.fragment}">\s*<h2>{re.escape(heading)}<', html), query
 
 
 def test_links_of_the_repository_pages_exist():
