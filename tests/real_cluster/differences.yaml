@@ -45,6 +45,16 @@ startTime of a suspended Job:
   lines: '^-(Job/\S+\.status\.startTime = "TIME"|Start Time: TIME|Duration: AGE)$'
   reason: Suspending a Job clears the field since v1.36.
   source: The feature gate MutableSchedulingDirectivesForSuspendedJobs, and "Suspending a Job" on kubernetes.io
+schedulingGroup in a printed Pod spec:
+  only: sequences
+  part: ',"SchedulingGroup":null'
+  reason: An error about an immutable template prints the whole spec, which has this field since v1.36.
+  source: PodSpec in pkg/apis/core/types.go, and the OpenAPI schema of v1.37.0
+immutable template of a suspended Job:
+  only: sequences
+  part: '(?<=spec\.template)\.spec(?=: Invalid value: \{"Volumes")|\{"labels":\{[^}]*\},"Spec":(?=\{"Volumes")|\}+(?=: field is immutable)'
+  reason: Since v1.36, the error names the template's spec, because other parts of such a template can change.
+  source: The feature gate MutablePodResourcesForSuspendedJobs, and validatePodTemplateUpdate in pkg/apis/batch/validation/validation.go
 
 # kubectl has changed.
 Kube-Proxy Version:

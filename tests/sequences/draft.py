@@ -51,6 +51,16 @@ class Draft:
         self.made: dict[str, Manifest] = {}
         self.probes: list[str] = []
 
+    @property
+    def may_be_suspended(self) -> bool:
+        """Whether the workload may be a suspended Job.
+
+        Since v1.36, the resources, placement and labels in the template of such a Job can change (the feature gates
+        MutablePodResourcesForSuspendedJobs and MutableSchedulingDirectivesForSuspendedJobs). The real control plane is
+        older, and all later steps would differ, so a sequence leaves these fields as they are.
+        """
+        return self.kind == "Job" and any('"suspend": true' in str(step) for step in self.steps)
+
     def pick(self, *choices: T) -> T:
         return self.random.choice(choices)
 

@@ -14,7 +14,16 @@ def change_workload(draft: Draft) -> None:
 
 
 def _resubmit(draft: Draft) -> None:
-    draft.submit(workload(draft))
+    obj = workload(draft)
+    if draft.kind == "Job":
+        # A Job keeps its resources, for the reason that `Draft.may_be_suspended` gives.
+        (before,), (after,) = (
+            each["spec"]["template"]["spec"]["containers"] for each in (draft.made[draft.target], obj)
+        )
+        after.pop("resources", None)
+        if "resources" in before:
+            after["resources"] = before["resources"]
+    draft.submit(obj)
 
 
 def _patch_setting(draft: Draft) -> None:
@@ -24,13 +33,10 @@ def _patch_setting(draft: Draft) -> None:
 def _use_subcommand(draft: Draft) -> None:
     target, image = draft.target, draft.pick(IMAGE, OTHER_IMAGE, OTHER_IMAGE, MISSING_IMAGE)
     set_image = f"set image {target} {draft.pick('c', 'c', 'c', '*', 'nginx')}={image}"
-    choices: list[Step | str] = [
-        set_image,
-        set_image,
-        f"set env {target} {draft.pick('A=1', 'A=2', 'A-')}",
-        f"set resources {target} {draft.pick('--requests=cpu=30m', '--limits=cpu=40m,memory=64Mi')}",
-        _json_patch(draft, image),
-    ]
+    set_env = f"set env {target} {draft.pick('A=1', 'A=2', 'A-')}"
+    set_resources = f"set resources {target} {draft.pick('--requests=cpu=30m', '--limits=cpu=40m,memory=64Mi')}"
+    choices: list[Step | str] = [set_image, set_image, set_env]
+    choices += [set_env if draft.may_be_suspended else set_resources, _json_patch(draft, image)]
     scale = f"scale {target} --replicas={draft.pick(0, 1, 2, 3, 5)}"
     if draft.chance(0.25):
         scale += " --current-replicas=2"
@@ -56,6 +62,8 @@ def _json_patch(draft: Draft, image: str) -> Kubectl:
 
 def _submit_mistake(draft: Draft) -> None:
     mistakes = _common_mistakes(draft)
+    if draft.may_be_suspended:
+        mistakes = [each for each in mistakes if not each[0].endswith((".resources", ".nodeSelector", ".labels"))]
     if "Job" in draft.kind and draft.chance(0.5):
         job = draft.pod_prefix.removesuffix("template.")
         mistakes = [(job + field, value) for field, value in jobs.job_mistakes(draft)]

@@ -35,5 +35,7 @@ def _preempt(draft: Draft) -> None:
 
 
 def _place_pods(draft: Draft) -> None:
+    if draft.may_be_suspended:
+        return
     toleration = {"key": "k", "operator": "Exists"}
     draft.patch_pod_spec(draft.pick({"nodeSelector": {"disk": "ssd"}}, {"tolerations": [toleration]}))
