@@ -115,7 +115,7 @@ class Trace:
         """Record that something takes effect without a write. The decision's rule has the sentence."""
         self.log.add(self._activity(self.clock.now, ACTION, STEP, subject, None, {}, because))
 
-    def hold(self, subject: Subject, because: Decision, about: str = "") -> None:
+    def hold(self, subject: Subject, because: Decision, about: str = "", **details: Any) -> None:
         """Record that the current actor decides not to act on an object, until it calls `release`.
 
         A component may report this at each sync. It is recorded again only if the rule or ``about`` has changed.
@@ -123,7 +123,7 @@ class Trace:
         key = HOLD, subject, self.actor
         known = self.log.waits.get(key)
         if known is None or known.details["about"] != (because.rule.key, about):
-            details = {"holder": self.actor, "about": (because.rule.key, about)}
+            details = {"holder": self.actor, "about": (because.rule.key, about), **details}
             self.log.waits[key] = self._activity(self.clock.now, WAIT, HOLD, subject, None, details, because)
             self.log.add(self.log.waits[key])
 
@@ -131,6 +131,18 @@ class Trace:
         """Record that the current actor no longer holds back on an object, if it did. Call it for a deleted one too."""
         if (HOLD, subject, self.actor) in self.log.waits:
             self._end_wait((HOLD, subject, self.actor))
+
+    def open_hold(self, subject: Subject, holder: str) -> Activity | None:
+        """Return a component's hold on an object, unless it has released it."""
+        return self.log.waits.get((HOLD, subject, holder))
+
+    def held_by(self, holder: str) -> list[Subject]:
+        """Return the objects on which a component has an open hold."""
+        return [subject for what, subject, actor in self.log.waits if (what, actor) == (HOLD, holder)]
+
+    def latest_wait(self, what: Wait, subject: Subject, container: str = "") -> Activity | None:
+        """Return the latest wait of this kind, unless it was ended early. Its time may have run out."""
+        return self.log.waits.get((what.value.key, subject, container))
 
     def wait(
         self,

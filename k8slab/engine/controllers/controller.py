@@ -7,7 +7,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from k8slab.base.sim.activity import HOLD, subject_of
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.causes import Trace
 from k8slab.base.sim.clock import MILLISECOND, SECOND, Clock
 from k8slab.base.sim.decisions import Decision
@@ -199,7 +199,7 @@ class Controller:
 
     def is_holding(self, obj: Any) -> bool:
         """Return whether the controller has an open hold on an object. Only the record of holds may depend on this."""
-        return (HOLD, subject_of(obj), self.name) in self.trace.log.waits
+        return self.trace.open_hold(subject_of(obj), self.name) is not None
 
     def enqueue(self, obj: Any) -> None:
         """Queue an object for `reconcile`."""

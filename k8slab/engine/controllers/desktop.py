@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from k8slab.base.sim.activity import HOLD, subject_of
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.decisions import N_, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.manager import ControllerManager
@@ -60,7 +60,7 @@ class LocalhostController(Controller):
         """Assign the ports: first to the Services that are published, and then to the oldest."""
         owners = {(port, "TCP"): "the node" for port in NODE_PORTS}
         of_pods = {port: owner for pod in self.pods.items() for port, owner in _host_ports(pod).items()}
-        held = {subject for what, subject, holder in self.trace.log.waits if (what, holder) == (HOLD, self.name)}
+        held = set(self.trace.held_by(self.name))
         refused = set()
         for service in sorted(self.services.items(), key=_rank):
             owners |= {} if is_on_localhost(service) else of_pods

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, Any, Protocol
 
-from k8slab.base.sim.activity import HOLD, subject_of
+from k8slab.base.sim.activity import subject_of
 from k8slab.base.sim.causes import Acting, Trace
 from k8slab.base.sim.decisions import N_, Field, Flag, Rule
 from k8slab.engine.network.plugins import name_of
@@ -327,7 +327,7 @@ class NetworkDecisions:
             # A network plugin starts as a Pod on the node's network.
             if pod.spec.hostNetwork and self._is_enforced():
                 for policy in self._objects(PREFIXES["NetworkPolicy"]):
-                    hold = self._trace.log.waits.get((HOLD, subject_of(policy), PLUGIN))
+                    hold = self._trace.open_hold(subject_of(policy), PLUGIN)
                     if hold and hold.decision and hold.decision.rule.key == NOT_ENFORCED.key:
                         self._apply(policy)
             if (old is None or old.metadata.labels != pod.metadata.labels) and self._is_enforced():

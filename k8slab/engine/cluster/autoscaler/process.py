@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec import structs
 
-from k8slab.base.sim.activity import HOLD, Subject, subject_of
+from k8slab.base.sim.activity import Subject, subject_of
 from k8slab.base.sim.causes import Acting
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.timestamps import parse_rfc3339
@@ -251,8 +251,8 @@ class Autoscaler:
     def release_except(self, kind: str, kept: set[Subject]) -> None:
         """End the autoscaler's holds on all other objects of a kind."""
         trace = self.client.trace
-        for what, subject, holder in list(trace.log.waits):
-            if (what, subject[0], holder) == (HOLD, kind, NAME) and subject not in kept:
+        for subject in trace.held_by(NAME):
+            if subject[0] == kind and subject not in kept:
                 trace.release(subject)
 
     def log(self, message: str, severity: str = "I") -> None:

@@ -75,7 +75,7 @@ def of_probe(worker: Worker, rule: Rule, container: Container, probe: str) -> De
 
 def of_kill(worker: Worker, container: Container) -> Decision:
     """Return why a container gets SIGKILL, with the setting that its recorded grace period came from, if any."""
-    wait = worker.kubelet.trace.log.waits.get((Wait.GRACE.value.key, worker.subject, container.name))
+    wait = worker.kubelet.trace.latest_wait(Wait.GRACE, worker.subject, container.name)
     path = wait.decision.values.get("path") if wait and wait.decision else None
     return rules.KILL.on(worker.stored, pod=worker.stored if path else None, path=path)
 

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from k8slab.base.lazy import lazy_imports
-from k8slab.base.sim.activity import ACTION, HOLD, STEP, Activity, Subject
+from k8slab.base.sim.activity import ACTION, STEP, Activity, Subject
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
@@ -293,21 +293,20 @@ class PodWorker:
 
         A Pod has one hold at a time, and the first one stays until it is released.
         """
-        trace, key = self.kubelet.trace, (HOLD, self.subject, self.kubelet.actor)
-        known = trace.log.waits.get(key)
+        trace = self.kubelet.trace
+        known = trace.open_hold(self.subject, self.kubelet.actor)
         if known is not None and known.details["about"][1] != about:
             return False
         if known is not None and known.details["message"] != message:
             self.release()
         with trace.acting(self.kubelet.actor, self.cause):
-            trace.hold(self.subject, because, about)
-        trace.log.waits[key].details["message"] = message
+            trace.hold(self.subject, because, about, message=message)
         return True
 
     def release(self, about: str | None = None) -> Decision | None:
         """End the Pod's hold if it is about this part, or any hold, and return its decision."""
         trace = self.kubelet.trace
-        known: Activity | None = trace.log.waits.get((HOLD, self.subject, self.kubelet.actor))
+        known: Activity | None = trace.open_hold(self.subject, self.kubelet.actor)
         if known is None or about not in (None, known.details["about"][1]):
             return None
         with trace.acting(self.kubelet.actor, self.cause):

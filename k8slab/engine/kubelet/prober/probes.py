@@ -221,7 +221,7 @@ class Probe:
         first_period = self.container.started_at + (self.spec.initialDelaySeconds or 0) * SECOND + self.period
         if rule is UNREADY_REFUSED and now < first_period:
             rule = PROBE_TOO_EARLY
-        known = worker.kubelet.trace.log.waits.get((what.value.key, worker.subject, self.container.name))
+        known = worker.kubelet.trace.latest_wait(what, worker.subject, self.container.name)
         told = known and known.decision
         if self.container.stopping or (told and (told.rule.key, told.values["code"]) == (rule.key, outcome.code)):
             return
