@@ -47,6 +47,9 @@ class Registry(ImageRegistry):
         (True, False)
     """
 
+    #: In a twin, the packed objects of the real cluster. It is empty if an earlier release has saved the twin.
+    dump = ""
+
     def __init__(self, gate: Gate, rule: str = PLAUSIBLE) -> None:
         if rule not in (PLAUSIBLE, STRICT):
             raise ProgramError(f"images must be {STRICT!r} or {PLAUSIBLE!r} (the default), not {rule!r}")
@@ -138,6 +141,7 @@ class Registry(ImageRegistry):
                 super().__delitem__(name)
             elif verb == IMPORT:
                 self._import(data["images"], data["programs"])
+                self.dump = data.get("dump", "")
             else:
                 super().protect(name, data["username"], data["password"])
 

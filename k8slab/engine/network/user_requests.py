@@ -28,6 +28,7 @@ class UserRequest(NamedTuple):
         forward: the Pod and its port, if the request goes through `kubectl port-forward`.
         is_http: whether the response counts. Otherwise only the connection does.
         other_forwards: the other local ports of `kubectl port-forward`, each with its Pod and the Pod's port.
+        forwarding_node: a node on which `kubectl port-forward` has this port, although not for this request, or "".
         is_latest: whether no request of the user has worked since this one.
     """
 
@@ -40,6 +41,7 @@ class UserRequest(NamedTuple):
     is_http: bool = True
     other_forwards: tuple[tuple[int, Pod, int], ...] = ()
     is_latest: bool = True
+    forwarding_node: str = ""
 
     @property
     def is_ping(self) -> bool:

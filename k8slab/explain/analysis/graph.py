@@ -152,11 +152,14 @@ class Graph:
     Args:
         objects: The objects of a cluster.
         kinds: The kinds that were listed, if not all. An object of another kind never counts as missing.
+        namespaces: The namespaces that were listed, if not all. Neither does an object of another namespace.
     """
 
-    def __init__(self, objects: Iterable[Any], kinds: Collection[str] | None = None) -> None:
+    def __init__(
+        self, objects: Iterable[Any], kinds: Collection[str] | None = None, namespaces: Collection[str] | None = None
+    ) -> None:
         self.objects = {key_of(obj): obj for obj in objects}
-        self._kinds = kinds
+        self._kinds, self._namespaces = kinds, namespaces
         self.cache: dict[Any, Any] = {}
         self._lists: dict[tuple[str, str | None], list[Any]] = defaultdict(list)
         self._owned: dict[str, list[Any]] = defaultdict(list)
@@ -174,13 +177,14 @@ class Graph:
         """Return the objects of a kind, in one namespace or in all."""
         return self._lists.get((kind, namespace), [])
 
-    def knows(self, kind: str) -> bool:
-        """Return whether objects of this kind were loaded into the graph."""
-        return self._kinds is None or kind in self._kinds
+    def knows(self, kind: str, namespace: str = "") -> bool:
+        """Return whether objects of this kind were loaded into the graph, and those of a namespace if one is named."""
+        has_namespace = not namespace or self._namespaces is None or namespace in self._namespaces
+        return has_namespace and (self._kinds is None or kind in self._kinds)
 
     def is_missing(self, key: Key) -> bool:
         """Check whether an object is known not to exist."""
-        return key not in self.objects and self.knows(key.kind)
+        return key not in self.objects and self.knows(key.kind, key.namespace)
 
     def owned(self, obj: Any, kind: str | None = None) -> list[Any]:
         """Return the objects that an object owns, of one kind or of all."""
@@ -257,11 +261,11 @@ class Graph:
 
 
 def read_graph(cluster: Any, snapshot: Any) -> Graph:
-    """Return the graph of a snapshot's objects, except Events. A mirror has only some kinds."""
+    """Return the graph of a snapshot's objects, except Events. A mirror or a dump has only some kinds."""
     is_listed = getattr(cluster, "has", lambda _plural: True)
     resources: dict[str, Any] = {}
     for one in (*SCHEME.all_resources(), *cluster.server.scheme.all_resources()):
         if "watch" in one.verbs and one.kind != "Event" and is_listed(one.plural):
             resources.setdefault(one.kind, one)
     objects = (obj for one in resources.values() for obj in snapshot.list(one.group_resource))
-    return Graph((obj for obj in objects if hasattr(obj, "kind")), resources)
+    return Graph((obj for obj in objects if hasattr(obj, "kind")), resources, getattr(cluster, "namespaces", None))

@@ -115,7 +115,9 @@ class Observer:
     Attributes:
         target: The object that the user asked about, if any.
         is_live: Whether programs, packets and machines can be examined. In a twin they are placeholders, and a mirror
-            has none.
+            or a dump has none.
+        is_twin: Whether the cluster is the simulation of a twin, whose statuses and Events are not the real ones.
+        is_dated: Whether `age` is exact. A file does not say when it was dumped, so its objects may be older.
         mask: Hides the values of Secrets. Logs, warnings and the output of commands have already passed through it.
     """
 
@@ -129,7 +131,8 @@ class Observer:
         self.cache: dict[Any, Any] = {}
         self.mask = SecretMask(self.cluster)
         self._unmasked: dict[str, str] = {}
-        self.is_live = bool(self.cluster.kubelets) and not self.cluster.cni.names.imported
+        self.is_twin, self.is_dated = self.cluster.cni.names.imported, getattr(self.cluster, "is_dated", True)
+        self.is_live = bool(self.cluster.kubelets) and not self.is_twin
         self.snapshot = snapshot = self.cluster.snapshot()
         self.resources = self.cluster.server.scheme.all_resources()
         self._events: dict[str, list[Any]] = defaultdict(list)
@@ -176,8 +179,12 @@ class Observer:
         return (self.cluster.clock.unix_us - timestamps.parse(timestamp)) / SECOND if timestamp else 0
 
     def is_new(self, obj: Any, seconds: float = PATIENCE) -> bool:
-        """Return whether an object is less than `seconds` old."""
-        return self.age(obj.metadata.creationTimestamp) < seconds
+        """Return whether an object is known to be less than `seconds` old."""
+        return self.is_dated and self.age(obj.metadata.creationTimestamp) < seconds
+
+    def knows_keys(self, source: Any) -> bool:
+        """Return whether the keys of a ConfigMap or Secret are known. A connection reads only the names of Secrets."""
+        return source is not None and (self.is_live or source.kind != "Secret" or bool(source.data))
 
     def events(self, pod: Pod) -> list[Event]:
         """Return a Pod's Events, oldest first. Their messages are not masked, so quote `warnings` instead."""
@@ -480,8 +487,8 @@ class Observer:
 
     def is_rejected(self, command: str) -> bool:
         """Return whether the API server finds the change of a kubectl command invalid, in a dry run."""
-        is_change = re.match(r"(?:echo '.*' \| )?kubectl (?:patch|set|create|scale) ", command) and "$(" not in command
-        if not is_change or self._scratch is None:
+        is_change = re.match(r"(?:echo '.*' \| )?kubectl (?:patch|set|create|scale) ", command)
+        if not is_change or "$(" in command or "<(" in command or self._scratch is None:
             return False
         return bool(REJECTION.search(run(self._scratch, f"{command} --dry-run=server").stderr))
 
@@ -502,5 +509,6 @@ class Observer:
             mask = self.mask.log if re.search(r" (logs|exec) ", command) else self.mask.report
             return mask(result.stdout + result.stderr)
         if not self.cluster.kubelets and command.startswith(("kubectl get ", "kubectl describe ")):
-            return self.mask.report(run(self._lab, command).stdout)
+            # Events expire, or may not have been read, so their absence is no evidence.
+            return self.mask.report(re.sub(r"(?m)^Events: +<none>\n", "", run(self._lab, command).stdout))
         return None

@@ -61,7 +61,7 @@ class Server(NamedTuple):
             else graph.get("ConfigMap", namespace, field(one, "configMapRef.name", ""))
             for one in self.container.envFrom or ()
         )
-        return any(source is None for source in sources)
+        return not all(map(self.template.view.knows_keys, sources))
 
     def start(self) -> Start:
         """Return the settings that the manifest and the namespace's Services give the container."""

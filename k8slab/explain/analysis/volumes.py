@@ -84,6 +84,11 @@ def _kind(volume: Volume | None, claim: PersistentVolumeClaim | None, bound: Per
     return DISK if modes or any(field(volume, name) for name in _DISKS) else ""
 
 
+def is_directory_of_node(path: str) -> bool:
+    """Return whether a host path belongs to the node's own system, and is not meant for an application's data."""
+    return bool(_OF_NODE.match(path))
+
+
 def covering(mounts: list[Mounted], path: str) -> Mounted | None:
     """Return the mount that holds the file at a path, or None if it is in the container's own file system."""
     found = (one for one in mounts if f"{path}/".startswith(one.path.rstrip("/") + "/"))

@@ -108,7 +108,7 @@ class HelpPolicy:
 
         ``is_counted`` says that the learner has requested this diagnosis, and that `count` has recorded it.
         """
-        from k8slab.explain.diagnosis.engine import find
+        from k8slab.explain.diagnosis.twin import find
 
         return find(lab, key) if self.advice(True, is_counted and self.counts) else None
 
@@ -122,7 +122,7 @@ class HelpPolicy:
         complaint: Complaint | None = None,
     ) -> Diagnosis:
         """Diagnose on request, and count that unless ``is_counted``. Raises K8sLabError if help is off."""
-        from k8slab.explain.diagnosis.engine import diagnose
+        from k8slab.explain.diagnosis.twin import diagnose
 
         if not self.gives_hints:
             raise K8sLabError(_("The diagnosis is off during an exam, and where your instructor has turned it off."))

@@ -12,6 +12,7 @@ from k8slab.explain.analysis.behaviour.attempts import parse
 from k8slab.explain.diagnosis.complaint.report import Complaint
 from k8slab.notebook.lab.browser.loading import forwarded_pod, forwarded_ports
 from k8slab.notebook.lab.network import INTERNET
+from k8slab.programs.runtime.exchange import is_loopback
 
 
 def complaint_of(lab: Any, target: str | None, namespace: str | None, source: str | None) -> Complaint | None:
@@ -20,12 +21,26 @@ def complaint_of(lab: Any, target: str | None, namespace: str | None, source: st
     Raises CommandError or AddressError for a wrong source or URL.
     """
     found = _described(lab, target, namespace, source)
-    if found is None or found.request.pod or found.request.forward:
+    if found is None or found.request.forward:
+        return found
+    if forwarding := _forwarding_node(lab, found.request):
+        return found._replace(request=found.request._replace(forwarding_node=forwarding))
+    if found.request.pod:
         return found
     host, node = found.request.host, found.request.node
     each = ((port, forwarded_pod(lab, host, port, node)) for port in forwarded_ports(lab))
     others = tuple((port, *forward) for port, forward in each if forward)
     return found._replace(request=found.request._replace(other_forwards=others))
+
+
+def _forwarding_node(lab: Any, request: UserRequest) -> str:
+    """Return the node whose `kubectl port-forward` a request seems to be meant for, or ""."""
+    for node in lab.background:
+        if forwarded_pod(lab, "localhost", request.port, node):
+            stack = lab.cluster.cni.stacks.get(node)
+            if is_loopback(request.host) or (stack is not None and request.host in (node, stack.address)):
+                return str(node)
+    return ""
 
 
 def _described(lab: Any, target: str | None, namespace: str | None, source: str | None) -> Complaint | None:

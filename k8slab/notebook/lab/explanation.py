@@ -36,9 +36,6 @@ if TYPE_CHECKING:
     from k8slab.explain.walkthrough import Walkthrough
     from k8slab.notebook.lab.stress.report import StressReport
 
-#: Seconds within which an imported cluster's pending Pods restart and fail as in the original.
-_TWIN_START = 20
-
 
 class Explanation(Networked, Travel):
     """The methods of `Lab` that explain the cluster's state."""
@@ -148,16 +145,28 @@ class Explanation(Networked, Travel):
         from k8slab.notebook.lab.lesson_links import lesson_link
 
         complaint = complaint_of(self, target, namespace, source)
-        subject, is_twin = self, bool(self.cluster.images.imported)
-        if is_twin and self.now < _TWIN_START:
-            subject = self.fork()
-            subject.run(_TWIN_START - self.now)
         namespace = namespace or (self.namespace if target else None)
-        found = self._help.diagnose(subject, target, namespace, verify, is_counted, complaint)  # type: ignore[arg-type]
+        found = self._help.diagnose(self, target, namespace, verify, is_counted, complaint)  # type: ignore[arg-type]
         notice = _("This diagnosis counts as a hint.") if self._help.counts else ""
-        if is_twin and found.findings:
+        if self.cluster.images.dump and found.findings:
+            notice = _("The outputs show the real cluster as it was read. Fixes are tried on a simulated twin.")
+        elif self.cluster.images.imported and found.findings:
             notice = _("The outputs and trials come from a simulated twin, whose containers are placeholders.")
         return DiagnosisDisplay(found, lesson_link if links else lambda name: (lesson_link(name)[0], ""), notice)
+
+    def _dumped(self) -> Explanation:
+        """Return a lab that has only the objects of this twin's dump."""
+        from k8slab.notebook.lab.real_cluster.dump import DumpedLab, dumped_cluster
+
+        lab = DumpedLab._of(dumped_cluster(self.cluster.images.dump))
+        lab._has_cells = self._has_cells
+        return lab
+
+    def _unchanged(self) -> Explanation:
+        """Return this twin as it settles if nobody changes it."""
+        from k8slab.notebook.lab.real_cluster.dump import unchanged_twin
+
+        return self._fork_with(unchanged_twin(self.cluster.images.dump, self.cluster.seed))
 
     def _present_causes(self, obj: Any) -> list[Finding]:
         """Return the diagnostic findings to show automatically for an object, without testing fixes."""

@@ -42,6 +42,8 @@ _WRONG_ADDRESS = {
 
 def not_connected(view: Observer, request: UserRequest, leg: Leg) -> list[Finding]:
     """Explain why the client of a leg gets no connection. ``request`` is what that client sends."""
+    if request.forwarding_node and leg.port == request.port and _cause(leg) in _WRONG_ADDRESS:
+        return [_forwarded_elsewhere(request)]
     service, is_evident = meant_service(view, request, leg)
     meant = service if is_evident else None
     if found := _on_the_way(view, request, leg, meant) or _without_controller(view, request, leg):
@@ -59,6 +61,19 @@ def not_connected(view: Observer, request: UserRequest, leg: Leg) -> list[Findin
     own = _of_hop(view, request, leg, service, is_evident)
     further = (_("There is a further problem: {text}").format(text=one.explanation) for one in of_service[:2])
     return [replace(own, details=(*own.details, *further))]
+
+
+def _forwarded_elsewhere(request: UserRequest) -> Finding:
+    """Return the finding for a request that misses the loopback address of `kubectl port-forward`."""
+    names = {"node": request.forwarding_node, "port": request.port}
+    cause = _("`kubectl port-forward` listens on the port {port} only on `localhost` of `{node}`, where it runs")
+    detail = _("Each node and each Pod has its own `localhost`.")
+    text = _("Send the request to `localhost` on `{node}`, or run `kubectl port-forward` on the client's machine.")
+    if not is_loopback(request.host):
+        detail = _("On a real cluster, `--address` makes it listen on other addresses. k8slab does not simulate that.")
+    elif request.pod:
+        text = _("A Pod needs no `kubectl port-forward`. Send the request to a Service that selects the server's Pods.")
+    return problem(Key("", "", request.url), "", cause.format(**names), _LESSON, detail, fix(text.format(**names)))
 
 
 def _cause(leg: Leg) -> str:

@@ -14,6 +14,7 @@ from k8slab.explain.analysis.graph import POD_SPECS, Key, key_of, named_by
 from k8slab.explain.analysis.near_misses import absence, listed
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.template import ROLLED_OUT, Template, containers, is_ready
+from k8slab.explain.analysis.unknown_causes import only_quoted
 from k8slab.explain.diagnosis.rules import configuration
 from k8slab.kube.api import quantity
 
@@ -54,9 +55,9 @@ def rejected(view: Observer, creator: Any) -> list[Finding]:
     found = next((found for rule in rules if (found := rule(template, message, evidence))), None)
     cause = _("it reports: {message}").format(message=message)
     advice = fix(_("Change the Pod template as the message requires."))
-    return because(
-        _("the API server rejects its new Pods"), found or [template.problem("", cause, _ADMISSION, evidence, advice)]
-    )
+    quoted = template.problem("", cause, _ADMISSION, evidence, advice)
+    policies = listing(",".join(("LimitRange", *_WEBHOOKS)), template.namespace).command
+    return because(_("the API server rejects its new Pods"), found or [only_quoted(view, quoted, policies)])
 
 
 def _missing_object(template: Template, message: str, evidence: Evidence) -> list[Finding]:
@@ -109,7 +110,7 @@ class _Violation(NamedTuple):
 
 def _limit_range(template: Template, message: str, evidence: Evidence) -> list[Finding]:
     violation = _parse_violation(message)
-    if violation is None:
+    if violation is None or not template.view.graph.knows("LimitRange"):
         return []
     owner, path = _violated_range(template, violation)
     cause = _("its resources violate the LimitRange `{name}`: {message}")

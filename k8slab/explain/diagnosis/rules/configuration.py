@@ -15,6 +15,8 @@ from k8slab.explain.analysis.graph import Key, Reference, named_by
 from k8slab.explain.analysis.near_misses import absence, closest, elsewhere, is_only_spelling, listed, names, not_found
 from k8slab.explain.analysis.settings import data_of, variables
 from k8slab.explain.analysis.template import Template
+from k8slab.explain.analysis.unknown_causes import only_quoted
+from k8slab.explain.diagnosis.rules.env_files import env_files
 
 LESSON = "configuration-and-storage"
 _NEW_USER = 1000
@@ -31,7 +33,7 @@ def blocked(template: Template, pod: Any, container: Any, status: Any) -> list[F
             if view.graph.is_missing(key) or (not view.graph.knows(key.kind) and f'"{key.name}" not found' in reported):
                 found.append(missing(template, reference, describe(pod, "not found")))
             elif key in view.graph.objects:
-                found += _missing_keys(template, pod, reference)
+                found += _missing_keys(template, pod, reference, reported)
         elif key.kind == "PersistentVolumeClaim" and key in view.graph.objects:
             found += problems(view.examine(view.graph.objects[key]))
     if found:
@@ -39,7 +41,10 @@ def blocked(template: Template, pod: Any, container: Any, status: Any) -> list[F
     if "runAsNonRoot" in message or "non-root policy" in message:
         return [_root_user(template, pod, container)]
     if message and field(status, "state.waiting.reason", "").endswith("Error"):
-        return [template.problem(template.at(container.name), _reported(message), "kubelet", describe(pod, "Warning"))]
+        evidence = describe(pod, "Warning", *(() if view.is_live else ["Message:"]))
+        return [
+            only_quoted(view, template.problem(template.at(container.name), _reported(message), "kubelet", evidence))
+        ]
     return _volume_or_sandbox(template, pod, warnings[0]) if warnings and not view.is_new(pod, 10) else []
 
 
@@ -102,15 +107,18 @@ def _keys(template: Template, reference: Reference) -> list[tuple[str, str]]:
     return [*matches(source, "key", f"{parent}."), *matches(source, "items[].key", f"{parent}.")]
 
 
-def _missing_keys(template: Template, pod: Any, reference: Reference) -> Iterator[Finding]:
+def _missing_keys(template: Template, pod: Any, reference: Reference, reported: str) -> Iterator[Finding]:
     source = template.view.graph.objects[reference.target]
     data = data_of(source)
     for path, name in _keys(template, reference):
-        if name in data:
+        if name in data or not (template.view.knows_keys(source) or f"key {name}" in reported.replace(":", "")):
             continue
         cause = _("the {kind} `{name}` has no key `{key}`").format(
             kind=source.kind, name=source.metadata.name, key=name
         )
+        if file := next((one for one in env_files(source) if name in one.names), None):
+            yield from because(cause, [file.finding(describe(pod, name), file.fix())])
+            continue
         used = {key for one in named_by(template.owner) for _path, key in _keys(template, one)}
         similar = closest(name, [key for key in data if key not in used], 0.5)
         detail = _("Its keys are {keys}.").format(keys=listed(data)) if data else ""
@@ -156,9 +164,9 @@ def _volume_or_sandbox(template: Template, pod: Any, message: str) -> list[Findi
         causes = problems(view.examine(node)) if node else []
         is_node = re.search("network|cni", message, re.IGNORECASE) and node
         own = problem(node, "", _reported(message), "pod-network", evidence) if is_node else None
-        causes = causes or [own or template.problem("", _reported(message), "kubelet", evidence)]
+        causes = causes or [only_quoted(view, own or template.problem("", _reported(message), "kubelet", evidence))]
         return because(_("its sandbox cannot be created"), causes)
-    return [template.problem("volumes", _reported(message), "storage", evidence)]
+    return [only_quoted(view, template.problem("volumes", _reported(message), "storage", evidence))]
 
 
 def outdated_values(template: Template, pod: Any) -> list[Finding]:

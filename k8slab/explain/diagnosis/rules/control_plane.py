@@ -16,6 +16,7 @@ from k8slab.explain.analysis.graph import Key
 from k8slab.explain.analysis.near_misses import changed_lines
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.template import is_control_plane
+from k8slab.explain.analysis.unknown_causes import only_quoted
 
 _FOLDER, _LESSON = "/etc/kubernetes/manifests", "control-plane"
 #: Each component depends on those before it.
@@ -141,9 +142,8 @@ def silent(view: Observer, component: str, controller: str = "") -> list[Finding
     cause = _("`{component}` does not do its work").format(component=component)
     key = Key("Pod", "kube-system", pods[0].metadata.name if pods else component)
     evidence = (listing("Pod", "kube-system", component), listing("Lease", "kube-system", component))
-    return found or [
-        problem(key, "", cause, _LESSON, *evidence, fix(_("Check that it runs and holds its Lease, and read its log.")))
-    ]
+    advice = fix(_("Check that it runs and holds its Lease, and read its log."))
+    return found or [only_quoted(view, problem(key, "", cause, _LESSON, *evidence, advice))]
 
 
 def idle_controller(view: Observer, creator: Any) -> list[Finding]:
@@ -151,7 +151,7 @@ def idle_controller(view: Observer, creator: Any) -> list[Finding]:
     pods = view.graph.pods(creator)
     is_stale = field(creator, "status.observedGeneration", 0) < (creator.metadata.generation or 0)
     is_miscounted = field(creator, "status.replicas", 0) > len(pods)
-    if view.is_new(creator, 15) or not (is_stale or is_miscounted) or not view.is_live:
+    if view.is_new(creator, 15) or not (is_stale or is_miscounted) or (view.is_dated and not view.is_live):
         return []
     found = silent(view, "kube-controller-manager", creator.kind.lower())
     return because(_("no controller creates the missing Pods"), [one for one in found if one.field or not pods])

@@ -16,19 +16,22 @@ from k8slab.explain.analysis.assumptions import assuming
 from k8slab.explain.analysis.commands import choice, describe, fix, guess, logs
 from k8slab.explain.analysis.fields import field, last_applied
 from k8slab.explain.analysis.findings import Evidence, Finding, Fix, problem
-from k8slab.explain.analysis.near_misses import closest, is_misspelling
+from k8slab.explain.analysis.near_misses import closest, is_misspelling, listed
 from k8slab.explain.analysis.settings import mounted_files, rewrite, variables
 from k8slab.explain.analysis.template import Template, statuses
+from k8slab.explain.analysis.unknown_causes import cannot_tell
 from k8slab.explain.diagnosis.rules import (
     client_settings,
     configuration,
     connections,
+    env_files,
     failed_requests,
     images,
     known_failures,
     probes,
     rbac,
     storage,
+    volume_ownership,
 )
 from k8slab.kube.api import quantity
 from k8slab.programs.containers.assumptions import Fact
@@ -69,7 +72,10 @@ class Crash(NamedTuple):
         return next((line for line in reversed(self.log) if re.search(pattern, line)), "")
 
     def evidence(self, *lines: str) -> Evidence:
-        """Return a `kubectl logs` command that shows the crash, with `lines` to be highlighted."""
+        """Return a command that shows the crash, with `lines` to be highlighted."""
+        if not self.template.view.is_live:
+            # Of a real cluster's log, only the termination message in the Pod's status is known.
+            return describe(self.pod, *(line[-50:] for line in lines))
         return logs(self.pod, self.container.name, *(line[-50:] for line in lines))
 
     def problem(self, path: str, cause: str, lesson: str, *parts: Any) -> list[Finding]:
@@ -93,6 +99,7 @@ def explain(template: Template, pod: Any, container: Any, ended: Any) -> list[Fi
     log = view.log(pod, name, previous=is_running) or ended.message.splitlines()
     crash = Crash(template, pod, container, ended, template.at(name), log)
     rule, found = next((rule, found) for rule in _RULES if (found := rule(crash)))
+    found = [env_files.behind(template, container, one) for one in found]
     return crash.assuming(_FACTS[rule], found) if rule in _FACTS else found
 
 
@@ -253,7 +260,11 @@ def _permissions(crash: Crash) -> list[Finding]:
     path = next(iter(re.findall(r"(?<![\w.:/])/[\w./-]+", line.partition(": ")[2] or line)[-1:]), "")
     template, mounts = crash.template, crash.mounts
     folder = path.rpartition("/")[0] or path
-    mount = next((one for one in mounts if f"{path}/".startswith(one.mountPath.rstrip("/") + "/")), None)
+    covering = (one for one in mounts if f"{path}/".startswith(one.mountPath.rstrip("/") + "/"))
+    mount = max(covering, key=lambda one: len(one.mountPath), default=None)
+    is_on_volume = mount is not None and not mount.readOnly and "Read-only" not in line
+    if is_on_volume and (found := volume_ownership.unwritable(template, crash.pod, crash.container, mount, line)):
+        return [replace(found, evidence=(crash.evidence(line),))]
     if "Read-only" in line:
         cause = _("it writes to `{path}`, which is on a read-only file system").format(path=path)
         place = "volumeMounts" if mount else "securityContext.readOnlyRootFilesystem"
@@ -274,9 +285,10 @@ def _permissions(crash: Crash) -> list[Finding]:
             f"{crash.path}.volumeMounts": [*mounts, *({"name": name, "mountPath": one} for name, one in added.items())],
         }
         fixes.append(guess(_("Mount emptyDir volumes where it writes."), template.change(changes)))
-    advice = fix(
-        _("Mount a writable volume at each path that it writes to, or use an image that is made for this user.")
-    )
+    text = _("Mount a writable volume at each path that it writes to, or use an image that is made for this user.")
+    if is_on_volume and "denied" in line:
+        text = _("Give its user access to the volume: set `fsGroup`, or change the files' owner in an init container.")
+    advice = fix(text)
     return crash.problem(place, cause, "pod-security", crash.evidence(line), *fixes, advice)
 
 
@@ -339,8 +351,35 @@ def _missing_file(crash: Crash) -> list[Finding]:
     return found if similar or hiding else crash.assuming(Fact.FILES, found, path)
 
 
+def _possible_killers(crash: Crash) -> list[str]:
+    """Return the probes and hooks for which a real cluster's kubelet may have stopped a container.
+
+    Their Events may have expired or not have been read, and a server that is stopped often exits with code 0.
+    """
+    paths = () if crash.template.view.is_live else ("livenessProbe", "startupProbe", "lifecycle.postStart")
+    return [one for one in paths if field(crash.container, one)]
+
+
+def _without_log(crash: Crash) -> list[Finding]:
+    """Report the exit code of a real cluster's container, whose log is not read."""
+    if crash.template.view.is_live or crash.log:
+        return []
+    details = []
+    if killers := _possible_killers(crash):
+        text = _("The kubelet also stops a container if this fails: {names}. The Pod's Events would show that.")
+        details.append(text.format(names=listed(killers)))
+    for name in ("image", "command", "args", "env"):
+        if crash.template.has_changed(f"{crash.path}.{name}"):
+            details.append(_("The last rollout changed `{field}`.").format(field=name))
+    evidence = describe(crash.pod, "Exit Code", "Warning")
+    cause = _("it exits with code {code}").format(code=crash.ended.exitCode)
+    (found,) = crash.problem("", cause, "", *details, evidence)
+    previous = " --previous" if crash.pod.spec.restartPolicy != "Never" else ""
+    return [cannot_tell(found, logs(crash.pod, crash.container.name).command + previous, evidence.command)]
+
+
 def _finished(crash: Crash) -> list[Finding]:
-    if crash.ended.exitCode:
+    if crash.ended.exitCode or _possible_killers(crash):
         return []
     cause = _("its command exits with code 0, and `restartPolicy: Always` starts it again")
     text = _("Give it a command that keeps running. For a task that finishes, use a Job.")
@@ -386,12 +425,9 @@ def _any_error(crash: Crash) -> list[Finding]:
     It names a setting whose value is in the error, or else the field that the last revision changed.
     """
     template, code, line = crash.template, crash.ended.exitCode, crash.line(_ERROR) or crash.line(".")
-    cause, advice = _("it exits with code {code}, after it logs: {line}"), ""
-    if not line and template.view.is_live:
+    cause = _("it exits with code {code}, after it logs: {line}")
+    if not line:
         cause = _("it exits with code {code} and logs nothing")
-    elif not line:
-        cause = _("it exits with code {code}")
-        advice = _("Logs are not read from a real cluster. Run `kubectl logs --previous` there.")
     changed = [name for name in ("image", "command", "args", "env") if template.has_changed(f"{crash.path}.{name}")]
     path = changed[0] if changed else ""
     detail = (
@@ -407,7 +443,7 @@ def _any_error(crash: Crash) -> list[Finding]:
         remarks = failed_requests.configured_urls(template, crash.container)[1]
     if involved and (involved[0][1] or not changed):
         return [problem(involved[0][0].source, involved[0][0].path, cause, "debugging", *remarks, *evidence)]
-    return crash.problem(path, cause, "debugging", detail, *remarks, advice, *evidence, back)
+    return crash.problem(path, cause, "debugging", detail, *remarks, *evidence, back)
 
 
 _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
@@ -425,6 +461,7 @@ _RULES: tuple[Callable[[Crash], list[Finding]], ...] = (
     _configuration_file,
     _missing_file,
     _finished,
+    _without_log,
     _any_error,
 )
 #: The fact on which all findings of a rule rest. The other rules name theirs, or need none.

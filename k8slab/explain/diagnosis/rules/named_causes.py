@@ -13,11 +13,10 @@ from k8slab.explain.analysis.findings import EXPECTED, PROBLEM, Finding, problem
 from k8slab.explain.analysis.graph import POD_SPECS
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.template import Template, containers, is_ready, statuses
+from k8slab.explain.analysis.unknown_causes import UNEXPLAINED
 from k8slab.explain.diagnosis.rules import connections
 from k8slab.explain.diagnosis.rules.manifest_checks import Mistake, mistakes_of
 
-#: The rules name this lesson when they can describe a failure, but not explain it.
-_UNEXPLAINED = "debugging"
 _ERROR = re.compile(r"\b(?:\w*error|fatal|emerg|crit|panic|\w*exception|failed|denied|refused|cannot)\b", re.IGNORECASE)
 
 
@@ -61,7 +60,7 @@ def _explained(view: Observer, obj: Any, finding: Finding) -> Finding:
     if pod is None:
         return finding
     mistakes = mistakes_of(view, pod)
-    is_unexplained = finding.lesson == _UNEXPLAINED
+    is_unexplained = finding.lesson == UNEXPLAINED
     is_general = is_unexplained or finding.field.endswith(("]", "Probe", "volumeMounts"))
     errors = _logged_errors(view, pod) if is_general else []
     seen = "\n".join((*finding.chain, *(view.unmasked(line) for _name, line in errors)))
@@ -80,7 +79,7 @@ def _has_other_cause(pod: Any, finding: Finding) -> bool:
     """Check whether a program is missing or not executable, or a rule has a reason to blame the whole container."""
     states = (field(one, f"{state}.terminated") for one in statuses(pod) for state in ("state", "lastState"))
     cannot_run = any(field(one, "exitCode") in (126, 127, 128) for one in states)
-    return cannot_run or (finding.field.endswith("]") and finding.lesson != _UNEXPLAINED)
+    return cannot_run or (finding.field.endswith("]") and finding.lesson != UNEXPLAINED)
 
 
 def _caused_by(symptom: Finding, mistake: Mistake) -> Finding:

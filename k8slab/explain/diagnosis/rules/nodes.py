@@ -27,6 +27,7 @@ from k8slab.explain.analysis.findings import (
 from k8slab.explain.analysis.graph import Key
 from k8slab.explain.analysis.near_misses import changed_lines, names
 from k8slab.explain.analysis.observer import Observer
+from k8slab.explain.analysis.unknown_causes import only_quoted
 
 if TYPE_CHECKING:
     from k8slab.kube.api.core_v1 import Node, Service
@@ -127,7 +128,7 @@ def _not_ready(view: Observer, obj: Any, machine: Any) -> list[Finding]:
         cause = _("its kubelet runs, but does not reach the API server")
     advice = fix(_("Check the kubelet's log, its kubeconfig and certificate, and the network to the control plane."))
     journal = shown(ssh(name, "journalctl -u kubelet -n 20"), *(line[-50:] for line in errors[-1:]))
-    return [problem(obj, "", cause, _LESSON, evidence, journal, advice)]
+    return [only_quoted(view, problem(obj, "", cause, _LESSON, evidence, journal, advice), journal.command)]
 
 
 def _without_plugin(view: Observer, obj: Node, files: Iterable[str], evidence: Evidence) -> Finding:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _
 from k8slab.engine.kubelet.pod.static_pods import is_mirror
+from k8slab.engine.kubelet.processes.standin import imported
 from k8slab.explain.analysis.assumptions import assuming
 from k8slab.explain.analysis.commands import describe, fix, guess, kubectl, listing, logs
 from k8slab.explain.analysis.fields import field, matches
@@ -16,6 +17,7 @@ from k8slab.explain.analysis.graph import key_of
 from k8slab.explain.analysis.near_misses import listed
 from k8slab.explain.analysis.observer import PATIENCE, Observer
 from k8slab.explain.analysis.template import ZONE, Template, containers, is_ready, statuses
+from k8slab.explain.analysis.unknown_causes import cannot_tell
 from k8slab.explain.diagnosis.rules import (
     built_images,
     configuration,
@@ -175,7 +177,8 @@ def _container(template: Template, obj: Any, container: Any, status: Any, is_ini
         symptom = _("the container `{name}` fails")
         if status.restartCount:
             symptom = _("the container `{name}` keeps restarting")
-        return because(symptom.format(**names) + shown, crashes.explain(template, obj, container, ended))
+        found = _placeholder(template, obj, container) or crashes.explain(template, obj, container, ended)
+        return because(symptom.format(**names) + shown, found)
     if status is None or reason:
         return because(stuck, configuration.blocked(template, obj, container, status))
     if is_init and template.view.age(field(status, "state.running.startedAt")) > PATIENCE / 3:
@@ -183,8 +186,19 @@ def _container(template: Template, obj: Any, container: Any, status: Any, is_ini
         return because(_("the init container `{name}` does not finish").format(**names), found)
     if not is_init and not status.ready and field(status, "state.running"):
         symptom = _("the container `{name}` is not ready").format(**names)
-        return because(symptom, probes.failing(template, obj, container, ("startupProbe", "readinessProbe")))
+        kinds = "startupProbe", "readinessProbe"
+        found = _placeholder(template, obj, container) or probes.failing(template, obj, container, kinds)
+        return because(symptom, found or probes.unreported(template, obj, container, status))
     return []
+
+
+def _placeholder(template: Template, obj: Any, container: Any) -> list[Finding]:
+    """Find a twin's placeholder that fails. Its exit code and probe results are made up, so no rule may read them."""
+    if not template.view.is_twin or not imported(obj, container, template.view.cluster.images):
+        return []
+    cause = _("it is a placeholder that fails because the imported container did")
+    found = template.problem(template.at(container.name), cause, "")
+    return [cannot_tell(found, describe(obj).command, logs(obj, container.name).command)]
 
 
 def _failure(view: Observer, obj: Any, status: Any) -> Any:
@@ -281,7 +295,8 @@ def _unexplained(template: Template, obj: Any) -> Finding:
     paths = (f"containers[].{kind}.initialDelaySeconds" for kind in probes.KINDS)
     delays = [delay for path in paths for _path, delay in matches(obj.spec, path)]
     patience = 2 * PATIENCE + max(delays, default=0)
-    if view.is_new(obj, patience) or any(time and view.age(time) < PATIENCE for time in started):
+    has_just_started = view.is_dated and any(time and view.age(time) < PATIENCE for time in started)
+    if view.is_new(obj, patience) or has_just_started:
         return waiting(obj, _("the Pod `{name}` is still starting").format(name=name))
     running = [one.name for path, one in containers(obj.spec) if view.log(obj, one.name)]
     first = field(obj, "status.initContainerStatuses", ())
@@ -291,5 +306,10 @@ def _unexplained(template: Template, obj: Any) -> Finding:
         cause = _("the init container `{name}` does not finish, so the other containers cannot start").format(
             name=inits[0]
         )
-    evidence = (describe(obj, "Warning"), *(logs(obj, one) for one in running[:3]))
-    return template.problem(template.at(inits[0]) if inits else "", cause, "debugging", *evidence)
+    path = template.at(inits[0]) if inits else ""
+    if not view.is_live:
+        evidence = describe(obj, "Warning", "State:", "Reason:")
+        commands = (one.command for one in (evidence, *(logs(obj, name) for name in inits[:1])))
+        return cannot_tell(template.problem(path, cause, "", probes.maybe_starting(view), evidence), *commands)
+    further = (logs(obj, one) for one in running[:3])
+    return template.problem(path, cause, "debugging", describe(obj, "Warning"), *further)

@@ -13,12 +13,14 @@ from k8slab.explain.analysis.commands import choice, describe, fix, guess, logs
 from k8slab.explain.analysis.fields import field
 from k8slab.explain.analysis.findings import Finding, Fix, because, problems
 from k8slab.explain.analysis.near_misses import listed
+from k8slab.explain.analysis.observer import PATIENCE, Observer
 from k8slab.explain.analysis.template import Template
+from k8slab.explain.analysis.unknown_causes import cannot_tell
 from k8slab.explain.diagnosis.rules import connections, storage
 from k8slab.programs.containers.assumptions import Fact
 
 if TYPE_CHECKING:
-    from k8slab.kube.api.core_v1 import Container, Pod
+    from k8slab.kube.api.core_v1 import Container, ContainerStatus, Pod
 
 KINDS = ("startupProbe", "livenessProbe", "readinessProbe")
 _USUAL_PATHS = ("/healthz", "/health", "/ready", "/readyz", "/")
@@ -55,10 +57,36 @@ def failing(template: Template, pod: Any, container: Any, kinds: tuple[str, ...]
             continue
         is_young = not field(status, "restartCount") and view.age(field(status, "state.running.startedAt")) < 45
         is_starting = kind == "startupProbe" and not field(status, "restartCount") and not view.listeners(pod)
-        if (is_young or is_starting) and "statuscode: 404" not in message:
+        if (is_young or is_starting) and view.is_dated and "statuscode: 404" not in message:
             return []
         return _explained(template, pod, container, kind, message.partition(": ")[2].strip())
     return []
+
+
+def unreported(template: Template, pod: Pod, container: Container, status: ContainerStatus) -> list[Finding]:
+    """Name the probe that keeps a real cluster's container from being ready, if no Event says how it fails."""
+    view = template.view
+    # A kubelet runs no readiness probe before the startup probe has succeeded.
+    kind = "startupProbe" if container.startupProbe and not status.started else "readinessProbe"
+    is_young = view.is_dated and view.age(field(status, "state.running.startedAt")) < PATIENCE
+    if view.is_live or is_young or not field(container, kind):
+        return []
+    cause = _("its `{probe}` has not succeeded").format(probe=kind)
+    evidence = describe(pod, "Ready:", _heading(kind))
+    found = template.problem(f"{template.at(container.name)}.{kind}", cause, "", maybe_starting(view), evidence)
+    return [cannot_tell(found, evidence.command, logs(pod, container.name).command)]
+
+
+def maybe_starting(view: Observer) -> str:
+    """Return the remark that a Pod's age is unknown, or ""."""
+    return (
+        "" if view.is_dated else _("The dump does not say when it was made, so the Pod may still have been starting.")
+    )
+
+
+def _heading(kind: str) -> str:
+    """Return the word with which `kubectl describe` begins a probe's line."""
+    return kind.removesuffix("Probe").capitalize() + ":"
 
 
 class _FailedProbe:
@@ -93,8 +121,7 @@ class _FailedProbe:
         self, place: str, cause: str, *parts: object, fact: Fact = Fact.KIND, subject: str = ""
     ) -> list[Finding]:
         """Return a list with one finding that blames a field of the probe, and depends on a fact about the image."""
-        heading = self.kind.removesuffix("Probe").capitalize() + ":"
-        evidence = describe(self.pod, "probe failed", "probe errored", heading)
+        evidence = describe(self.pod, "probe failed", "probe errored", _heading(self.kind))
         finding = self.template.problem(f"{self.path}.{place}".rstrip("."), cause, "kubelet", evidence, *parts)
         return [assuming(self.view, self.pod, self.container.name, finding, fact, subject)]
 
@@ -114,7 +141,8 @@ def _explained(template: Template, pod: Pod, container: Container, kind: str, me
     """Explain why a probe fails, with the first rule that applies."""
     probe = _FailedProbe(template, pod, container, kind, message)
     return (
-        _hidden_files(probe)
+        _ambiguous(probe)
+        or _hidden_files(probe)
         or _wrong_path(probe)
         or _wrong_host(probe)
         or _wrong_scheme(probe)
@@ -126,6 +154,23 @@ def _explained(template: Template, pod: Pod, container: Container, kind: str, me
         or _failing_command(probe)
         or _any_failure(probe)
     )
+
+
+def _ambiguous(probe: _FailedProbe) -> list[Finding]:
+    """Quote a real cluster's message if only the application's ports and log could tell its causes apart.
+
+    A refused connection fits a wrong port, a slow start, and a server that listens on 127.0.0.1.
+    """
+    is_explained = probe.status.startswith("4") or re.search("HTTPS|tls:", probe.message) or probe.handler == "exec"
+    is_in_manifest = field(probe.spec, f"{probe.handler}.host") or isinstance(probe.number, str)
+    if probe.view.is_live or is_explained or is_in_manifest:
+        return []
+    declared = [one.containerPort for one in probe.container.ports or ()]
+    detail = ""
+    if declared and probe.number not in declared:
+        detail = _("The container declares only the ports {ports}.").format(ports=listed(declared))
+    (found,) = probe.problem("", _quoted_failure(probe), detail)
+    return [cannot_tell(found, logs(probe.pod, probe.container.name).command)]
 
 
 def _hidden_files(probe: _FailedProbe) -> list[Finding]:

@@ -20,6 +20,7 @@ from k8slab.explain.analysis.graph import Key, Reference, key_of, named_by
 from k8slab.explain.analysis.near_misses import absence, corrected_labels, is_misspelling, label_text, listed
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.template import Template, containers, declared_ports, has_ended, is_control_plane
+from k8slab.explain.analysis.unknown_causes import only_quoted
 from k8slab.explain.diagnosis.rules import configuration, control_plane
 from k8slab.kube.api.conditions import is_true
 from k8slab.kube.api.nodeselector import NodeRequirement, node_matches
@@ -121,7 +122,10 @@ def _no_feasible_node(template: Template, pod: Pod, message: str) -> list[Findin
     cause = _("the scheduler reports: {message}").format(message=message)
     if template.view.is_new(pod, 10):
         return [waiting(pod, cause)]
-    return [template.problem("", cause, _LESSON, _report(pod))]
+    others = listing("Node,PersistentVolume,PersistentVolumeClaim", template.namespace).command
+    return [
+        only_quoted(template.view, template.problem("", cause, _LESSON, _report(pod)), _report(pod).command, others)
+    ]
 
 
 def _fewest_obstacles(template: Template, pod: Pod) -> list[Obstacle]:
@@ -159,7 +163,9 @@ def _ignored(template: Template, pod: Any) -> list[Finding]:
         return [waiting(pod, _("no scheduler has tried to place it yet"))]
     if _has_scheduled_since(view, name, pod) and not control_plane.outages(view):
         cause = _("`{name}` has scheduled other Pods but has not tried this one, and no rule explains why")
-        return [template.problem("", cause.format(name=name), _LESSON, describe(pod, "Events:", "Node:"))]
+        return [
+            only_quoted(view, template.problem("", cause.format(name=name), _LESSON, describe(pod, "Events:", "Node:")))
+        ]
     if name == "default-scheduler":
         return because(_("no scheduler has tried to place it"), control_plane.silent(view, "kube-scheduler"))
     cause = _("no running scheduler has its `schedulerName`, `{name}`").format(name=name)
@@ -170,7 +176,7 @@ def _ignored(template: Template, pod: Any) -> list[Finding]:
 def _has_scheduled_since(view: Observer, scheduler: str, pod: Pod) -> bool:
     """Check whether a scheduler has bound a Pod that is newer than this one."""
     age = view.age(pod.metadata.creationTimestamp)
-    newer = (one for one in view.graph.all("Pod") if view.is_new(one, age))
+    newer = (one for one in view.graph.all("Pod") if view.age(one.metadata.creationTimestamp) < age)
     return any(one.spec.schedulerName == scheduler and view.warnings(one, "Scheduled") for one in newer)
 
 

@@ -41,6 +41,7 @@ from k8slab.explain.analysis.near_misses import (
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.settings import mounted_files
 from k8slab.explain.analysis.template import Template, declared_ports, has_ended, is_ready, target_port
+from k8slab.explain.analysis.unknown_causes import only_quoted
 from k8slab.explain.diagnosis.rules import control_plane, dns, failed_requests, network_policies, nodes, storage
 from k8slab.kube.api.balancing import PORT_IN_USE
 from k8slab.programs.containers.assumptions import Fact
@@ -237,7 +238,9 @@ def _no_pods(view: Observer, obj: Any) -> list[Finding]:
             text = _("Pods in the namespace `{namespace}` match, but a Service selects only in its own.")
             details.append(text.format(namespace=namespace))
     advice = fix(_("Make the selector equal to labels of the Pods, or create the Pods."))
-    return [problem(obj, "spec.selector", cause, _LESSON, *details[:2], evidence, actual, use, advice)]
+    found = problem(obj, "spec.selector", cause, _LESSON, *details[:2], evidence, actual, use, advice)
+    # Only Events show that a workload was deleted, and a real cluster's expire.
+    return [found if details else only_quoted(view, found, f"kubectl events -n {key.namespace}", actual.command)]
 
 
 def _other_application(view: Observer, obj: Any, servers: list[Any]) -> Finding | None:

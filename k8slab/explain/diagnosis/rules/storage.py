@@ -40,6 +40,7 @@ from k8slab.explain.analysis.near_misses import (
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.settings import mounted_files
 from k8slab.explain.analysis.template import Template, containers
+from k8slab.explain.analysis.unknown_causes import only_quoted
 from k8slab.kube.api import quantity
 from k8slab.kube.api.selector import from_label_selector
 from k8slab.kube.api.storageclasses import default_class
@@ -62,7 +63,7 @@ def claim(view: Observer, obj: Any) -> list[Finding]:
     found = _unbound(view, obj) if view.graph.knows("StorageClass") else []
     if not found and (warnings := view.warnings(obj)):
         cause = _("its controller reports: {message}").format(message=warnings[0])
-        found = [problem(obj, "spec", cause, _LESSON, describe(obj, "Warning"))]
+        found = [only_quoted(view, problem(obj, "spec", cause, _LESSON, describe(obj, "Warning")))]
     return because(symptom, found) or [waiting(obj, symptom)]
 
 

@@ -11,6 +11,8 @@ from typing import Any
 
 from k8slab.base.i18n import _
 from k8slab.base.sim.seed import uuid_text
+from k8slab.engine.cluster.persistence.encoding import encode_record
+from k8slab.engine.cluster.persistence.packing import pack, unpack
 from k8slab.errors import K8sLabError
 from k8slab.kube.api.codec import convert
 from k8slab.kube.api.decoding import DecodeError
@@ -51,12 +53,33 @@ class Inventory:
 
     Attributes:
         listed: The kinds that the source has listed. If an object of such a kind is missing, it does not exist.
+        date: When the cluster was read, in Unix seconds, or 0 if the source does not say.
     """
 
     def __init__(self) -> None:
         self.objects: dict[str, dict[tuple[str, str], Any]] = {resource.kind: {} for resource in RESOURCES}
         self.listed: set[str] = set()
+        self.date = 0
         self._notes: dict[str, dict[str, None]] = {}
+
+    def packed(self) -> str:
+        """Return the objects, the listed kinds and the date as compressed text."""
+        head = {"listed": sorted(self.listed), "date": self.date}
+        return pack(map(encode_record, (head, *self.of(*self.objects))))
+
+    @classmethod
+    def unpacked(cls, text: str) -> Inventory:
+        """Return the inventory of a text from `packed`."""
+        inventory, (head, *objects) = cls(), unpack(text)
+        inventory.listed, inventory.date = set(head["listed"]), head["date"]
+        for data in objects:
+            inventory.put(convert(data, _BY_KIND[data["apiVersion"], data["kind"]].cls, False))
+        return inventory
+
+    def namespaces(self) -> set[str] | None:
+        """Return the namespaces that were read, or None if they include `kube-system` and so seem to be all."""
+        found = {namespace for objects in self.objects.values() for namespace, _name in objects} - {""}
+        return None if "kube-system" in found and len(found) > 1 else found
 
     def of(self, *kinds: str) -> list[Any]:
         """Return the imported objects of the given kinds."""

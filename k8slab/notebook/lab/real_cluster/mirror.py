@@ -15,8 +15,6 @@ from collections.abc import Callable
 from typing import Any, NoReturn
 
 from k8slab.base.i18n import _
-from k8slab.base.kubernetes_version import GIT_VERSION
-from k8slab.base.pki.x509 import Authority, cluster_authority
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.cluster import Cluster
 from k8slab.engine.cluster.gate import READ_VERBS
@@ -25,10 +23,10 @@ from k8slab.kube.api.readonly import fix
 from k8slab.kube.api.request import Request, Response
 from k8slab.kube.api.scheme import SCHEME, Resource
 from k8slab.kube.apiserver.meta import stamp, with_meta
-from k8slab.kube.etcd.store import Store
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.naming import split
 from k8slab.notebook.lab.real_cluster.connection import GONE, Connection, StatusError
+from k8slab.notebook.lab.real_cluster.dump import EmptyPast
 from k8slab.notebook.lab.real_cluster.inventory import MALFORMED, RealClusterError, decode, listing, say
 from k8slab.notebook.lab.real_cluster.placeholders import placeholder_node
 from k8slab.notebook.lab.real_cluster.twin import build, key_of
@@ -82,27 +80,11 @@ def _start(function: Callable[..., None], *arguments: Any) -> threading.Thread:
     return thread
 
 
-class _Empty:
-    """The initial state of a cluster that starts with an empty store, and in which no component ever runs."""
-
-    version = GIT_VERSION
-
-    def enter(self, cluster: Cluster) -> Store:
-        cluster.clock.now, self._cluster = 0, cluster
-        return Store()
-
-    def authority(self) -> Authority:
-        return cluster_authority(self._cluster.streams.secret("ca"), self._cluster.clock.epoch // SECOND)
-
-    def resume(self, cluster: Cluster) -> None:
-        cluster.gate.start()
-
-
 class MirroredCluster(Cluster):
     """A cluster whose store is synchronized with a real cluster by one thread per resource. It uses the real clock."""
 
     def __init__(self, connection: Connection) -> None:
-        super().__init__(workers=0, control_planes=0, components=(), past=_Empty())
+        super().__init__(workers=0, control_planes=0, components=(), past=EmptyPast())
         self.connection, self.stopped = connection, threading.Event()
         self.clock.epoch = (connection.date or int(time.time())) * SECOND
         self.gate.way = self

@@ -33,8 +33,8 @@ def canonical(image: str) -> str:
     return parse_reference(image).canonical
 
 
-def image_entries(inventory: Inventory) -> Iterator[dict[str, Any]]:
-    """Yield the journal entries that describe the cluster's images and the behaviour of its containers.
+def image_entries(inventory: Inventory, dump: str) -> Iterator[dict[str, Any]]:
+    """Yield the journal entries that describe the cluster's images, the behaviour of its containers, and its dump.
 
     A container is described by its Pod's UID if it differs from others. New Pods get the behaviour of the healthiest
     container with the same namespace, name, image and command.
@@ -71,6 +71,7 @@ def image_entries(inventory: Inventory) -> Iterator[dict[str, Any]]:
         "name": "",
         "images": [name for name in images if images[name] is not False],
         "programs": programs,
+        "dump": dump,
     }
     yield from ({"verb": DELETE, "name": name} for name in images if images[name] is False)
 

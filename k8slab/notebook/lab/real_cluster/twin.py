@@ -25,6 +25,7 @@ from k8slab.engine.cluster.topology import pod_network
 from k8slab.engine.kubelet.node import KUBELET_VERSION
 from k8slab.engine.kubelet.pod.static_pods import HASH, MIRROR, is_mirror
 from k8slab.engine.kubelet.volumes.hostpath import WORDS, HostPaths
+from k8slab.explain.analysis.fields import field
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
 from k8slab.kube.api.codec import encode_yaml
@@ -41,6 +42,7 @@ Record = dict[str, Any]
 _NO_EVICTION = {"memory.available": "0", "nodefs.available": "0"}
 #: Microseconds to run a newly imported cluster, so that its components start and the scheduler tries the pending Pods.
 START = SECOND
+_CONTAINER_TIMES = ("state.running.startedAt", "state.terminated.finishedAt", "lastState.terminated.finishedAt")
 
 
 def build(inventory: Inventory, seed: int, date: int = 0) -> Cluster:
@@ -48,18 +50,30 @@ def build(inventory: Inventory, seed: int, date: int = 0) -> Cluster:
 
     Its calendar starts at the later of ``date`` (Unix seconds) and the newest timestamp.
     """
+    inventory.date = date
     try:
-        with undisturbed():
-            placeholders.complete(inventory)
-            epoch = max(date, _newest(inventory) // SECOND) or EPOCH_US // SECOND
-            cluster = load([encode_record(record) for record in _records(inventory, seed, epoch)])
-            cluster.advance(START)
+        cluster = simulated(inventory, seed)
     except MALFORMED as error:
         text = _("The cluster cannot be imported, because a value is missing or invalid ({error}).")
         raise RealClusterError(text.format(error=f"{type(error).__name__}: {error}")) from error
     counts = {"nodes": len(cluster.kubelets), "pods": len(inventory.of("Pod"))}
     say(_("Imported a simulated twin. Nodes: {nodes}. Pods: {pods}.").format(**counts), *inventory.notes())
     return cluster
+
+
+def simulated(inventory: Inventory, seed: int) -> Cluster:
+    """Add the placeholders to an inventory, and return a cluster that runs it and keeps the original as its dump."""
+    with undisturbed():
+        dump = inventory.packed()
+        placeholders.complete(inventory)
+        cluster = load([encode_record(record) for record in _records(inventory, seed, dump)])
+        cluster.advance(START)
+    return cluster
+
+
+def start_time(inventory: Inventory) -> int:
+    """Return when a cluster was read, in Unix seconds. Without a date, its newest timestamp is the best estimate."""
+    return max(inventory.date, _newest(inventory) // SECOND) or EPOCH_US // SECOND
 
 
 def key_of(obj: Any) -> str:
@@ -72,12 +86,15 @@ def _newest(inventory: Inventory) -> int:
     times = set()
     for obj in inventory.of(*inventory.objects):
         times |= {obj.metadata.creationTimestamp, getattr(obj, "lastTimestamp", None)}
+        for status in placeholders.statuses_of(obj).values() if obj.kind == "Pod" else ():
+            times |= {field(status, path) for path in _CONTAINER_TIMES}
         for condition in getattr(getattr(obj, "status", None), "conditions", None) or ():
             times |= {getattr(condition, name, None) for name in ("lastTransitionTime", "lastHeartbeatTime")}
     return max((parse_rfc3339(time) for time in times if time), default=0)
 
 
-def _records(inventory: Inventory, seed: int, epoch: int) -> Iterator[Record]:
+def _records(inventory: Inventory, seed: int, dump: str) -> Iterator[Record]:
+    epoch = start_time(inventory)
     clock, nodes = Clock(epoch=epoch * SECOND), inventory.of("Node")
     placed: dict[str, list[core.Pod]] = {node.metadata.name: [] for node in nodes}
     _addresses(inventory)
@@ -100,7 +117,7 @@ def _records(inventory: Inventory, seed: int, epoch: int) -> Iterator[Record]:
     authority = cluster_authority(Streams(seed).secret("ca"), epoch)
     keys = {"authority": f"{authority.key.secret:x}", "begins": authority.not_before, "ends": authority.not_after}
     yield {"kind": "keys", **keys, "issued": [], "tokens": [], "signed": []}
-    for data in programs.image_entries(inventory):
+    for data in programs.image_entries(inventory, dump):
         yield {"kind": "input", "time": -1, "input": "image", "data": data}
     failed = [machine["name"] for machine in machines if not machine["powered"]]
     yield {"kind": "faults", "failed": failed, "crashed": [], "paused": []}

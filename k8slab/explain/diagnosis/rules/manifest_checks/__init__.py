@@ -36,6 +36,7 @@ CHECKS: dict[str, tuple[Callable[..., Iterable[Mistake]], ...]] = {
         environment.late_reference,
         environment.service_link,
         environment.duplicate_variable,
+        environment.env_file_as_key,
         environment.quoted_value,
         environment.unencoded_secret,
         environment.secret_with_newline,

@@ -9,7 +9,9 @@ from collections.abc import Iterator
 from k8slab.base.i18n import _
 from k8slab.explain.analysis.commands import fix
 from k8slab.explain.analysis.fields import field
+from k8slab.explain.analysis.graph import key_of, named_by
 from k8slab.explain.analysis.settings import Value, rewrite
+from k8slab.explain.diagnosis.rules import env_files
 from k8slab.explain.diagnosis.rules.client_settings import origin
 from k8slab.explain.diagnosis.rules.configuration import LESSON
 from k8slab.explain.diagnosis.rules.manifest_checks.mistake import ContainerSpec, Mistake, harmless, mistake
@@ -95,6 +97,16 @@ def duplicate_variable(spec: ContainerSpec) -> Iterator[Mistake]:
             found = spec.mistake(f"env[{earlier}]", cause, LESSON, _("Remove or rename one of them."))
             # Charts override their defaults in this way.
             yield harmless(found)
+
+
+def env_file_as_key(spec: ContainerSpec) -> Iterator[Mistake]:
+    """Find a file of ``NAME=VALUE`` lines under one key, whose lines therefore do not become variables."""
+    mounted = {one.target for one in named_by(spec.owner) if ".volumes[" in one.field}
+    for file in env_files.of_container(spec.template, spec.container):
+        # A program can read the same key as a file.
+        if key_of(file.source) not in mounted and not spec.names.issuperset(file.names):
+            signs = tuple(rf"\b{re.escape(name)}\b" for name in file.names)
+            yield Mistake(file.finding(), file.fix(*spec.template.restart()), signs=signs)
 
 
 def quoted_value(spec: ContainerSpec) -> Iterator[Mistake]:
