@@ -45,9 +45,9 @@ def _last_applied(live: dict[str, Any]) -> dict[str, Any] | None:
     return found if isinstance(found, dict) else None
 
 
-def sync_last_applied(merged: dict[str, Any], applied: dict[str, Any], live: dict[str, Any]) -> None:
+def sync_last_applied(merged: dict[str, Any], applied: dict[str, Any]) -> None:
     """Update the last-applied-configuration annotation, if present, to the newly applied configuration."""
-    if ANNOTATION not in (live["metadata"].get("annotations") or {}):
+    if ANNOTATION not in (merged["metadata"].get("annotations") or {}):
         return
     metadata = {key: value for key, value in (applied.get("metadata") or {}).items() if key != "managedFields"}
     if metadata.get("annotations"):

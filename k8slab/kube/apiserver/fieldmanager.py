@@ -178,7 +178,11 @@ def accounted(call: Call, obj: Any, old: Any) -> Any:
     if call.managed is None and metadata.managedFields is not None:
         who = Writer(manager_of(call), call.endpoint.api_version, time_of(call))
         try:
-            if metadata.managedFields is before and not call.endpoint.custom:
+            if call.subresource == "scale" and not call.endpoint.custom and not obj.spec.replicas:
+                # A Scale omits zero replicas, so the write counts as a removal and the field has no owner afterwards.
+                managers = Managers.read(metadata.managedFields)
+                entries = account(managers, (set(), set().union(*changes(old, obj)), set()), who)
+            elif metadata.managedFields is before and not call.endpoint.custom:
                 entries = entries_after_patch(old, obj, who, call.patched)
             else:
                 structure = structure_for(call, type(obj))

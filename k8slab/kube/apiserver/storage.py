@@ -76,9 +76,17 @@ class Storage:
         try:
             kv = self.store.put(key, fix(obj), expect=0, stamp=stamp)
         except CompareFailed:
-            raise already_exists(endpoint.group_resource, metadata.name) from None
+            raise self.name_taken(endpoint, metadata) from None
         self.trace.record(kv.mod_revision, key, "create")
         return kv.value
+
+    def name_taken(self, endpoint: Endpoint, metadata: Any) -> ApiError:
+        """Build the AlreadyExists error for a new object. It also says if the existing one is terminating."""
+        kv = self.store.get(endpoint.key(metadata.namespace, metadata.name))
+        error = already_exists(endpoint.group_resource, metadata.name)
+        if kv is None or not kv.value.metadata.deletionTimestamp:
+            return error
+        return ApiError(error.code, error.reason, f"object is being deleted: {error.message}", error.details)
 
     def update(self, endpoint: Endpoint, obj: Any, old: KeyValue, verb: str = "update") -> Any:
         """Replace `old` with a changed object. Raises Conflict if the stored object has changed since."""

@@ -14,6 +14,7 @@ with lazy_imports(globals()):
 
 REVISION = "deployment.kubernetes.io/revision"
 CHANGE_CAUSE = "kubernetes.io/change-cause"
+_WITHOUT_HISTORY = ("CronJob", "Job", "Pod", "ReplicaSet", "ReplicationController")
 
 
 @dataclass
@@ -26,15 +27,17 @@ class Revision:
     source: dict[str, Any]
 
 
-def history(inv: Any, info: Info) -> list[Revision]:
-    """Return all revisions, oldest first. Raises CommandError for kinds that have no history."""
+def history(inv: Any, info: Info, helper: str = "history viewer") -> list[Revision]:
+    """Return all revisions, oldest first. For a kind without a history, raise CommandError that names `helper`."""
     if info.resource.kind == "Deployment":
         return _of_deployment(inv, info)
     if info.resource.kind in ("DaemonSet", "StatefulSet"):
         return _of_controller_revisions(inv, info)
-    raise CommandError(
-        f'no history viewer has been implemented for "{info.resource.kind}.{info.resource.group}"'.replace('."', '"')
-    )
+    resource = info.resource
+    if resource.kind in _WITHOUT_HISTORY:
+        raise CommandError(f'no {helper} has been implemented for "{resource.group_kind}"')
+    why = f"no visitor method exists for {{{resource.group} {resource.kind}}}"
+    raise CommandError(f'error retrieving {helper.removesuffix(" viewer")} for "{resource.group_kind}", {why}')
 
 
 def _owned(inv: Any, info: Info, plural: str) -> list[dict[str, Any]]:
@@ -50,12 +53,17 @@ def _of_deployment(inv: Any, info: Info) -> list[Revision]:
     for replica_set in _owned(inv, info, "replicasets"):
         annotations = replica_set["metadata"].get("annotations") or {}
         number = int(annotations.get(REVISION, "0") or 0)
-        found[number] = Revision(number, annotations.get(CHANGE_CAUSE, ""), _without_hash(replica_set), replica_set)
+        template = replica_set["spec"]["template"]
+        found[number] = Revision(number, annotations.get(CHANGE_CAUSE, ""), template, replica_set)
     return [found[number] for number in sorted(found)]
 
 
-def _without_hash(replica_set: dict[str, Any]) -> dict[str, Any]:
-    return replica_set["spec"]["template"]
+def plain_template(template: dict[str, Any]) -> dict[str, Any]:
+    """Return a Pod template without the label `pod-template-hash`, as its Deployment has it."""
+    metadata = dict(template.get("metadata") or {})
+    metadata.pop("creationTimestamp", None)
+    labels = {key: value for key, value in (metadata.pop("labels", None) or {}).items() if key != "pod-template-hash"}
+    return {**template, "metadata": metadata | ({"labels": labels} if labels else {})}
 
 
 def _of_controller_revisions(inv: Any, info: Info) -> list[Revision]:
@@ -67,13 +75,15 @@ def _of_controller_revisions(inv: Any, info: Info) -> list[Revision]:
     return sorted(found, key=lambda revision: revision.number)
 
 
-def pick(revisions: list[Revision], wanted: int, label: str) -> Revision:
+def pick(revisions: list[Revision], wanted: int, info: Info) -> Revision:
     """Return the revision to roll back to: number `wanted`, or the previous one for 0. Raises CommandError."""
     if wanted:
         for revision in revisions:
             if revision.number == wanted:
                 return revision
-        raise CommandError("unable to find specified revision %v in history".replace("%v", str(wanted)))
-    if len(revisions) < 2:
-        raise CommandError(f"no rollout history found for {label}")
-    return revisions[-2]
+        raise CommandError(f"unable to find specified revision {wanted} in history")
+    if len(revisions) > 1:
+        return revisions[-2]
+    if info.resource.kind == "Deployment":
+        raise CommandError(f'no rollout history found for deployment "{info.name}"')
+    raise CommandError("no last revision to roll back to")

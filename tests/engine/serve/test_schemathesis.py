@@ -22,7 +22,7 @@ from tests.engine.serve.conftest import Caller
 #: Groups of which each operation is tried; making up Pod templates takes too long for every day.
 GROUPS = ("rbac.authorization.k8s.io", "coordination.k8s.io", "node.k8s.io", "scheduling.k8s.io")
 #: The real server answers with 500 as well (recorded): junk as resourceVersion, an apply patch that fits no type.
-RECORDED = ("resourceVersion: Invalid value", "failed to create typed patch object", "failed to convert merged object")
+RECORDED = ("resourceVersion: Invalid value", "failed to create typed patch object", "failed to convert new object")
 
 
 @pytest.fixture(scope="module")

@@ -128,7 +128,7 @@ class CustomStrategy(Strategy):
         """Validate an update like a new object, but skip unchanged values."""
         errors: list[FieldError] = []
         metadata.object_meta_general(obj.metadata, self.namespaced, names.subdomain_name, errors)
-        metadata.object_meta_update(obj.metadata, old.metadata, errors)
+        metadata.object_meta_update_general(obj.metadata, old.metadata, errors)
         return errors + self._content_errors(obj, old, call)
 
     def validate_status(self, obj: Any, old: Any, call: Context) -> list[FieldError]:

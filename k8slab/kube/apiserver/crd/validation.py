@@ -45,7 +45,7 @@ def update_errors(new: Any, old: Any, established: bool) -> Errors:
     """Return the validation errors of a CRD update."""
     errors: Errors = []
     metadata.object_meta_general(new.metadata, False, names.segment_name, errors)
-    metadata.object_meta_update(new.metadata, old.metadata, errors)
+    metadata.object_meta_update_general(new.metadata, old.metadata, errors)
     errors += _new_errors(new, old)
     if established:
         metadata.immutable(new.spec.scope, old.spec.scope, "spec.scope", errors)

@@ -52,7 +52,7 @@ class ServiceStrategy(Strategy):
 
 def needs_address(spec: Any) -> bool:
     """Return whether a Service of this type has a cluster IP."""
-    return spec.type in ("ClusterIP", *WITH_NODE_PORTS)
+    return spec.type != "ExternalName"
 
 
 def needs_node_ports(spec: Any) -> bool:
@@ -157,8 +157,6 @@ def _drop_dependent(spec: Any, before: Any) -> Any:
         changes |= _dropped(spec, before, "externalTrafficPolicy")
     if before.type != "ExternalName" and spec.type == "ExternalName":
         changes |= _dropped(spec, before, "internalTrafficPolicy")
-    if before.type == "ExternalName" and spec.type != "ExternalName":
-        changes |= _dropped(spec, before, "externalName")
     return spec.replace(**changes) if changes else spec
 
 

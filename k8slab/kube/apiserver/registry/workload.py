@@ -6,9 +6,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.lazy import lazy_imports
 from k8slab.kube.apiserver.meta import with_meta
 from k8slab.kube.apiserver.registry.objectwarnings import workload_warnings
 from k8slab.kube.apiserver.registry.strategy import ORPHAN, Strategy
+
+with lazy_imports(globals()):
+    from k8slab.kube.rules.validation import jobs
 
 if TYPE_CHECKING:
     from k8slab.kube.apiserver.interfaces import Context
@@ -79,27 +83,23 @@ class JobStrategy(WorkloadStrategy):
         """Label the Pods with the Job's name and uid, and select them by it, unless `manualSelector` is set."""
         obj = super().prepare_create(obj, call)
         spec, metadata = obj.spec, obj.metadata
-        if spec.manualSelector or spec.selector is not None or spec.template is None:
+        if spec.manualSelector or spec.template is None:
             return obj
         template_meta = spec.template.metadata
         own = template_meta.labels if template_meta is not None else None
-        labels = {
-            "batch.kubernetes.io/controller-uid": metadata.uid,
-            "batch.kubernetes.io/job-name": metadata.name or "",
-            "controller-uid": metadata.uid,
-            "job-name": metadata.name or "",
-        }
-        labels = {**(own or {}), **labels}
+        labels = dict(own or {})
+        for key, value in sorted(jobs.generated_labels(metadata).items()):
+            labels.setdefault(key, value)
         if not metadata.labels or metadata.labels == own:
             # Kubernetes' defaulting makes both the same map, so that these labels appear on the Job as well.
             obj = with_meta(obj, labels=labels)
-        return obj.replace(spec=_selecting(spec, labels))
+        return obj.replace(spec=_selecting(spec, labels, metadata.uid))
 
 
-def _selecting(spec: Any, labels: dict[str, str]) -> Any:
+def _selecting(spec: Any, labels: dict[str, str], uid: str) -> Any:
     from k8slab.kube.api.meta_v1 import LabelSelector, ObjectMeta
 
     metadata = (spec.template.metadata or ObjectMeta()).replace(labels=labels)
-    key = "batch.kubernetes.io/controller-uid"
-    selector = LabelSelector(matchLabels={key: labels[key]})
+    given = spec.selector or LabelSelector()
+    selector = given.replace(matchLabels={jobs.CONTROLLER_UID: uid, **(given.matchLabels or {})})
     return spec.replace(selector=selector, template=spec.template.replace(metadata=metadata))

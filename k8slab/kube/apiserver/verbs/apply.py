@@ -158,7 +158,7 @@ def merge_into(call: Call, current: Any, applied: dict[str, Any]) -> dict[str, A
         raise ApiError(500, "", f"failed to create typed live object ({_described(live)}): {error}") from None
     call.managed = managers.entries() or ()
     if call.options.field_manager == clientside.KUBECTL and not call.subresource:
-        clientside.sync_last_applied(merged, applied, live)
+        clientside.sync_last_applied(merged, applied)
     return merged
 
 
@@ -191,7 +191,9 @@ def _decoded(call: Call, data: dict[str, Any], cls: type, repeats: list[str]) ->
     try:
         obj = convert_data(data, cls, mode == "Strict", warnings, call)
     except DecodeError as error:
-        raise ApiError(500, "", f"failed to convert merged object to typed: {error}") from None
+        name = _described(data)
+        why = f"unable to convert unstructured object to {name.partition('; ')[2]}: {error}"
+        raise ApiError(500, "", f"failed to convert new object ({name}) to proper version: {why}") from None
     if mode == "Warn":
         call.warn(*each_repeat(repeats), *warnings)
     return obj

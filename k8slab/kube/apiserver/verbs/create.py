@@ -94,9 +94,7 @@ def _commit(call: Call, obj: Any) -> Any:
     stored = obj if endpoint.to_storage is None else endpoint.to_storage(obj)
     if call.options.dry_run:
         if server.storage.find(endpoint, obj.metadata.namespace, obj.metadata.name) is not None:
-            from k8slab.errors import already_exists
-
-            raise already_exists(endpoint.group_resource, obj.metadata.name)
+            raise server.storage.name_taken(endpoint, obj.metadata)
         return obj
     stored = server.storage.create(endpoint, stored)
     if call.steps or (stored.kind in POLICY_KINDS and server.trace.actor == call.user.name):

@@ -125,7 +125,7 @@ def delete_object(call: Call, kv: KeyValue) -> tuple[Any, bool]:
 def _shortened(metadata: Any, options: Options) -> int | None:
     """Return the new grace period of an object that is already terminating, or None if it does not change."""
     pending, wanted = metadata.deletionGracePeriodSeconds, options.grace_period_seconds
-    if pending is None:
+    if not pending:
         return 0
     if wanted is None or wanted >= pending:
         return None

@@ -127,7 +127,7 @@ def _diff_scalars(patch: Map, key: str, old: list[Any], new: list[Any], part: Pa
         patch[key] = added
     if removed and part.deletions:
         patch[f"{DELETE_FROM}/{key}"] = removed
-    if (removed and part.deletions) or (part.changes and not same(old, new)):
+    if new and ((removed and part.deletions) or (part.changes and not same(old, new))):
         patch[f"{ELEMENT_ORDER}/{key}"] = new
 
 
@@ -140,7 +140,7 @@ def _diff_elements(patch: Map, key: str, old: list[Map], new: list[Map], field: 
     if elements:
         patch[key] = elements
     moved = len(old) != len(new) or any(not same(a[merge_key], b[merge_key]) for a, b in zip(old, new, strict=True))
-    if (part.changes and (elements or moved)) or (part.deletions and elements):
+    if new and ((part.changes and (elements or moved)) or (part.deletions and elements)):
         patch[f"{ELEMENT_ORDER}/{key}"] = [{merge_key: item[merge_key]} for item in new]
 
 

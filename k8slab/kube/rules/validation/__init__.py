@@ -43,7 +43,7 @@ def validate_update(
     """
     errors: Errors = []
     metadata.object_meta_general(new.metadata, _namespaced(new, namespaced), names.segment_name, errors)
-    metadata.object_meta_update(new.metadata, old.metadata, errors)
+    metadata.object_meta_update_general(new.metadata, old.metadata, errors)
     rules = rules_of(new.__class__)
     if rule is not None:
         rule(new, old, errors)
@@ -69,7 +69,7 @@ def validate_status_update(new: Any, old: Any, namespaced: bool | None = None) -
     errors: Errors = []
     if new.metadata is not old.metadata:
         metadata.object_meta_general(new.metadata, _namespaced(new, namespaced), names.segment_name, errors)
-        metadata.object_meta_update(new.metadata, old.metadata, errors)
+        metadata.object_meta_update_general(new.metadata, old.metadata, errors)
     rules = rules_of(new.__class__)
     if rules is not None and rules.status is not None:
         rules.status(new, old, errors)

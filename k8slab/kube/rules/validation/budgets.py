@@ -8,12 +8,12 @@ from k8slab.kube.rules.validation import names
 from k8slab.kube.rules.validation.amounts import at_most_all, int_or_percent
 from k8slab.kube.rules.validation.gostruct import quoted
 from k8slab.kube.rules.validation.labelselectors import label_selector
-from k8slab.kube.rules.validation.metadata import Errors, object_meta, object_meta_update
+from k8slab.kube.rules.validation.metadata import Errors, object_meta_general, object_meta_update_general
 
 
 def disruption_budget(obj: policy_v1.PodDisruptionBudget, errors: Errors) -> None:
     """Validate a new PodDisruptionBudget."""
-    object_meta(obj.metadata, True, names.subdomain_name, errors)
+    object_meta_general(obj.metadata, True, names.subdomain_name, errors)
     _budget_spec(obj.spec or policy_v1.PodDisruptionBudgetSpec(), errors)
 
 
@@ -21,7 +21,7 @@ def update_disruption_budget(
     new: policy_v1.PodDisruptionBudget, old: policy_v1.PodDisruptionBudget, errors: Errors
 ) -> None:
     """Validate a PodDisruptionBudget update."""
-    object_meta_update(new.metadata, old.metadata, errors)
+    object_meta_update_general(new.metadata, old.metadata, errors)
     _budget_spec(new.spec or policy_v1.PodDisruptionBudgetSpec(), errors)
 
 

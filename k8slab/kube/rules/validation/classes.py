@@ -7,7 +7,15 @@ from k8slab.errors import FieldError
 from k8slab.kube.api.scheduling_v1 import PriorityClass
 from k8slab.kube.rules.validation import names
 from k8slab.kube.rules.validation.affinity import tolerations
-from k8slab.kube.rules.validation.metadata import Errors, immutable, labels, object_meta, object_meta_update
+from k8slab.kube.rules.validation.metadata import (
+    Errors,
+    immutable,
+    labels,
+    object_meta,
+    object_meta_general,
+    object_meta_update,
+    object_meta_update_general,
+)
 from k8slab.kube.rules.validation.resources import container_resource_name, quantity_value
 
 with lazy_imports(globals()):
@@ -49,7 +57,7 @@ def update_priority_class(new: PriorityClass, old: PriorityClass, errors: Errors
 
 def runtime_class(obj: RuntimeClass, errors: Errors) -> None:
     """Validate a new RuntimeClass."""
-    object_meta(obj.metadata, False, names.subdomain_name, errors)
+    object_meta_general(obj.metadata, False, names.subdomain_name, errors)
     for message in names.dns_label(obj.handler or ""):
         errors.append(FieldError.invalid("handler", obj.handler or "", message))
     for name, amount in ((obj.overhead.podFixed or {}) if obj.overhead else {}).items():
@@ -63,5 +71,5 @@ def runtime_class(obj: RuntimeClass, errors: Errors) -> None:
 
 def update_runtime_class(new: RuntimeClass, old: RuntimeClass, errors: Errors) -> None:
     """Validate a RuntimeClass update. The handler is immutable."""
-    object_meta_update(new.metadata, old.metadata, errors)
+    object_meta_update_general(new.metadata, old.metadata, errors)
     immutable(new.handler, old.handler, "handler", errors)

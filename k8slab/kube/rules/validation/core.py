@@ -28,7 +28,9 @@ from k8slab.kube.rules.validation.metadata import (
     immutable,
     label_key,
     object_meta,
+    object_meta_general,
     object_meta_update,
+    object_meta_update_general,
 )
 from k8slab.kube.rules.validation.resources import quantity_value
 
@@ -296,13 +298,13 @@ def update_event(new: Event, old: Event, errors: Errors) -> None:
 
 def create_lease(obj: Lease, errors: Errors) -> None:
     """Validate a new Lease."""
-    object_meta(obj.metadata, True, names.subdomain_name, errors)
+    object_meta_general(obj.metadata, True, names.subdomain_name, errors)
     _lease_spec(obj.spec or LeaseSpec(), errors)
 
 
 def update_lease(new: Lease, old: Lease, errors: Errors) -> None:
     """Validate a Lease update."""
-    object_meta_update(new.metadata, old.metadata, errors)
+    object_meta_update_general(new.metadata, old.metadata, errors)
     _lease_spec(new.spec or LeaseSpec(), errors)
 
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from k8slab.errors import FieldError, quote
+from k8slab.errors import FieldError
 from k8slab.kube.api.batch_v1 import Job, JobSpec, JobStatus
 from k8slab.kube.api.conditions import is_true
 from k8slab.kube.api.core_v1 import Affinity, Container
+from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.rules.validation import jobpolicies, names
 from k8slab.kube.rules.validation.gostruct import quoted
 from k8slab.kube.rules.validation.labelselectors import compiled, label_selector
@@ -67,7 +68,7 @@ def _completions(spec: JobSpec, before: JobSpec, errors: Errors) -> None:
     if spec.completionMode != "Indexed":
         errors.append(FieldError.invalid("spec.completions", spec.completions, IMMUTABLE))
     elif spec.completions != spec.parallelism:
-        text = f"can only be modified in tandem with {quote('spec.parallelism')}"
+        text = "can only be modified in tandem with spec.parallelism"
         errors.append(FieldError.invalid("spec.completions", spec.completions, text))
 
 
@@ -107,12 +108,26 @@ def _with_resources(
     return tuple(old.replace(resources=new.resources) if old.name == new.name else old for old, new in pairs)
 
 
+def generated_labels(metadata: ObjectMeta) -> dict[str, str]:
+    """Return the labels that the API server adds to a Job's Pod template, in the order in which it checks them."""
+    uid, name = metadata.uid or "", metadata.name or ""
+    return {"controller-uid": uid, "job-name": name, CONTROLLER_UID: uid, "batch.kubernetes.io/job-name": name}
+
+
 def _generated_selector(obj: Job, errors: Errors) -> None:
     spec = obj.spec or NO_JOB
     if spec.manualSelector or spec.selector is None:
         return
-    wanted = {CONTROLLER_UID: obj.metadata.uid}
-    if spec.selector.matchLabels != wanted or spec.selector.matchExpressions:
+    wanted = generated_labels(obj.metadata)
+    labels = (spec.template.metadata.labels if spec.template and spec.template.metadata else None) or {}
+    for key, value in wanted.items():
+        path, text = f"spec.template.metadata.labels[{key}]", f"must be '{value}'"
+        if key not in labels:
+            errors.append(FieldError.required(path, text))
+        elif labels[key] != value:
+            errors.append(FieldError.invalid(path, labels, text))
+    chosen = compiled(spec.selector)
+    if chosen is not None and not chosen.matches(wanted):
         text = "`selector` not auto-generated"
         errors.append(FieldError.invalid("spec.selector", spec.selector, text))
 

@@ -23,8 +23,12 @@ def object_meta(
 ) -> None:
     """Validate the metadata of a new built-in object: the general rules, plus those for finalizer names."""
     object_meta_general(meta, namespaced, name_check, errors, path)
+    _finalizer_domains(meta, STANDARD_FINALIZERS, errors, path)
+
+
+def _finalizer_domains(meta: ObjectMeta, exempt: tuple[str, ...], errors: Errors, path: str) -> None:
     for index, finalizer in enumerate(meta.finalizers or ()):
-        if "/" not in finalizer and finalizer not in STANDARD_FINALIZERS:
+        if "/" not in finalizer and finalizer not in exempt:
             text = "name is neither a standard finalizer name nor is it fully qualified"
             errors.append(FieldError.invalid(f"{path}.finalizers[{index}]", finalizer, text))
 
@@ -61,6 +65,13 @@ def _namespace(meta: ObjectMeta, namespaced: bool, errors: Errors, path: str) ->
 
 
 def object_meta_update(new: ObjectMeta, old: ObjectMeta, errors: Errors, path: str = "metadata") -> None:
+    """Validate a metadata update of a built-in object: the general rules, plus those for finalizer names."""
+    object_meta_update_general(new, old, errors, path)
+    # A lab of an earlier release may have stored a finalizer without a domain, and its object must stay changeable.
+    _finalizer_domains(new, (*STANDARD_FINALIZERS, *(old.finalizers or ())), errors, path)
+
+
+def object_meta_update_general(new: ObjectMeta, old: ObjectMeta, errors: Errors, path: str = "metadata") -> None:
     """Validate a metadata update. Labels, annotations and owners may change; finalizers can be added until deletion."""
     if new is old:
         return

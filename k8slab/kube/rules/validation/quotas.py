@@ -144,7 +144,7 @@ def update_resource_quota(new: ResourceQuota, old: ResourceQuota, errors: Errors
     _quota_spec(new.spec or ResourceQuotaSpec(), errors)
     scopes, before = ((obj.spec.scopes if obj.spec else None) or () for obj in (new, old))
     if sorted(scopes) != sorted(before):
-        errors.append(FieldError.invalid("spec.scopes", scopes, "field is immutable"))
+        errors.append(FieldError.invalid("spec.scopes", scopes or None, "field is immutable"))
 
 
 def quota_status(new: ResourceQuota, old: ResourceQuota, errors: Errors) -> None:

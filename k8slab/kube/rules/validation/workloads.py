@@ -263,8 +263,8 @@ def create_daemon_set(obj: DaemonSet, errors: Errors) -> None:
 def update_daemon_set(new: DaemonSet, old: DaemonSet, errors: Errors) -> None:
     """Validate a DaemonSet update. The selector is immutable."""
     object_meta_update(new.metadata, old.metadata, errors)
-    _daemon_set_spec(new.spec or DaemonSetSpec(), errors)
     _same_selector(new, old, errors)
+    _daemon_set_spec(new.spec or DaemonSetSpec(), errors)
 
 
 def _daemon_set_spec(spec: DaemonSetSpec, errors: Errors) -> None:

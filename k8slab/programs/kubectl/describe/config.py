@@ -5,7 +5,9 @@ from __future__ import annotations
 import base64
 from typing import Any
 
+from k8slab.base.sim.timestamps import parse_rfc3339
 from k8slab.kube.api import quantity
+from k8slab.programs.kubectl import duration
 from k8slab.programs.kubectl.describe.template import volume_source
 from k8slab.programs.kubectl.describe.writer import (
     Object,
@@ -102,6 +104,17 @@ def describe_limit_range(inv: Any, obj: Object) -> str:
     return writer.text()
 
 
+_SCOPES = {
+    "BestEffort": "do not have resource requirements set. These pods have a best effort quality of service",
+    "NotBestEffort": "have at least one resource requirement set. "
+    "These pods have a burstable or guaranteed quality of service",
+    "NotTerminating": "do not have an active deadline. "
+    "These pods usually include long running pods whose container command is not expected to terminate",
+    "Terminating": "have an active deadline. "
+    "These pods have a limited lifespan on a node before being actively terminated by the system",
+}
+
+
 def describe_quota(inv: Any, obj: Object) -> str:
     """Describe a ResourceQuota."""
     writer = Writer()
@@ -109,6 +122,8 @@ def describe_quota(inv: Any, obj: Object) -> str:
     scopes = (obj.get("spec") or {}).get("scopes") or []
     if scopes:
         writer.field("Scopes", ", ".join(sorted(scopes)))
+    for scope in sorted(_SCOPES.keys() & scopes):
+        writer.line(0, f" * Matches all pods that {_SCOPES[scope]}.")
     writer.line(0, "Resource\tUsed\tHard")
     writer.line(0, "--------\t----\t----")
     for row in _used(obj.get("status") or {}):
@@ -167,7 +182,7 @@ def describe_budget(inv: Any, obj: Object) -> str:
         writer.field("Min available", spec["minAvailable"])
     elif spec.get("maxUnavailable") is not None:
         writer.field("Max unavailable", spec["maxUnavailable"])
-    writer.field("Selector", selector_text(spec.get("selector")) if spec.get("selector") else "<unset>")
+    writer.field("Selector", selector_text(spec.get("selector")) if "selector" in spec else "<unset>")
     writer.line(0, "Status:")
     for title, key in (
         ("Allowed disruptions", "disruptionsAllowed"),
@@ -251,7 +266,7 @@ def describe_claim(inv: Any, obj: Object) -> str:
     writer, spec, status = Writer(), obj.get("spec") or {}, obj.get("status") or {}
     header(writer, obj)
     writer.field("StorageClass", spec.get("storageClassName", ""))
-    writer.field("Status", status.get("phase", ""))
+    writer.field("Status", _phase(inv, obj))
     writer.field("Volume", spec.get("volumeName", ""))
     labels(writer, obj["metadata"].get("labels"))
     notes(writer, obj["metadata"].get("annotations"))
@@ -264,6 +279,13 @@ def describe_claim(inv: Any, obj: Object) -> str:
     _claim_conditions(writer, status.get("conditions") or ())
     events(writer, inv, obj)
     return writer.text()
+
+
+def _phase(inv: Any, obj: Object) -> str:
+    """Return the phase of a claim or volume, or for how long it has been terminating."""
+    if deleted := obj["metadata"].get("deletionTimestamp"):
+        return f"Terminating (lasts {duration.human(inv.now_us - parse_rfc3339(deleted))})"
+    return (obj.get("status") or {}).get("phase", "")
 
 
 def _claim_conditions(writer: Writer, conditions: Any) -> None:
@@ -321,7 +343,7 @@ def describe_volume(inv: Any, obj: Object) -> str:
     notes(writer, obj["metadata"].get("annotations"))
     writer.field("Finalizers", f"[{' '.join(obj['metadata'].get('finalizers') or ())}]")
     writer.field("StorageClass", spec.get("storageClassName", ""))
-    writer.field("Status", status.get("phase", ""))
+    writer.field("Status", _phase(inv, obj))
     claim = spec.get("claimRef") or {}
     writer.field("Claim", f"{claim['namespace']}/{claim['name']}" if claim else "")
     writer.field("Reclaim Policy", spec.get("persistentVolumeReclaimPolicy", ""))

@@ -35,6 +35,8 @@ def describe_service(inv: Any, obj: Object) -> str:
         writer.field("HealthCheck NodePort", spec["healthCheckNodePort"])
     if spec.get("loadBalancerSourceRanges"):
         writer.field("LoadBalancer Source Ranges", ",".join(spec["loadBalancerSourceRanges"]))
+    if spec.get("trafficDistribution"):
+        writer.field("Traffic Distribution", spec["trafficDistribution"])
     events(writer, inv, obj)
     return writer.text()
 
@@ -61,6 +63,8 @@ def _port(writer: Writer, spec: Object, port: Object, slices: list[Object]) -> N
     name, protocol = port.get("name") or "<unset>", port.get("protocol", "TCP")
     writer.field("Port", f"{name}\t{port['port']}/{protocol}")
     writer.field("TargetPort", f"{port.get('targetPort', port['port'])}/{protocol}")
+    if port.get("appProtocol"):
+        writer.field("AppProtocol", port["appProtocol"])
     if port.get("nodePort"):
         writer.field("NodePort", f"{name}\t{port['nodePort']}/{protocol}")
     writer.field("Endpoints", format_endpoints(slices, port.get("name") or ""))
@@ -73,7 +77,12 @@ def _endpoints(inv: Any, obj: Object) -> list[Object]:
 
 
 def format_endpoints(slices: list[Object], port_name: str) -> str:
-    """Format up to three endpoints as `address:port`, followed by the number of others. Return "" if there are none."""
+    """Format up to three endpoints as `address:port`, followed by the number of others.
+
+    Returns `<none>` if there is no EndpointSlice, and "" if the slices have no ready endpoint.
+    """
+    if not slices:
+        return "<none>"
     texts: list[str] = []
     for each in slices:
         ports = [port.get("port") for port in each.get("ports") or () if (port.get("name") or "") == port_name]

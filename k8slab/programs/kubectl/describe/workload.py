@@ -20,7 +20,7 @@ from k8slab.programs.kubectl.describe.writer import (
     selector_text,
     truth,
 )
-from k8slab.programs.kubectl.revisions import REVISION
+from k8slab.programs.kubectl.revisions import plain_template
 
 Counts = tuple[int, int, int, int]
 
@@ -64,14 +64,17 @@ def _conditions(writer: Writer, status: Object) -> None:
 
 def _replica_sets(writer: Writer, inv: Any, obj: Object) -> None:
     resource = inv.access.scheme.resource("replicasets")
-    uid, own = obj["metadata"].get("uid"), (obj["metadata"].get("annotations") or {}).get(REVISION)
+    uid = obj["metadata"].get("uid")
     owned = [
         each
         for each in inv.access.list(resource, obj["metadata"].get("namespace"))
         if any(owner.get("uid") == uid for owner in each["metadata"].get("ownerReferences") or ())
     ]
     owned.sort(key=lambda each: (each["metadata"].get("creationTimestamp", ""), each["metadata"]["name"]))
-    new = [each for each in owned if (each["metadata"].get("annotations") or {}).get(REVISION) == own][-1:]
+    if not owned:
+        return
+    template = plain_template(obj["spec"]["template"])
+    new = [each for each in owned if plain_template(each["spec"]["template"]) == template][:1]
     old = [each for each in owned if each not in new]
     writer.field("OldReplicaSets", ", ".join(_replica_set(each) for each in old) or "<none>")
     writer.field("NewReplicaSet", ", ".join(_replica_set(each) for each in new) or "<none>")

@@ -16,7 +16,7 @@ from k8slab.kube.rules import patch as patches
 from k8slab.programs.kubectl import builder, goyaml
 from k8slab.programs.kubectl.access import without_managed_fields
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.csaupgrade import upgraded
+from k8slab.programs.kubectl.csaupgrade import annotation_to_keep, upgraded
 from k8slab.programs.kubectl.deadline import Deadline
 from k8slab.programs.kubectl.failure import CommandError, raise_all, with_source
 from k8slab.programs.kubectl.flags import (
@@ -66,7 +66,10 @@ _DUMP = (
     "k8slab: this is a dump of another cluster. Applying it gives its objects new UIDs and its Nodes no machines. "
     "To make a lab from it, see Real clusters in the manual."
 )
+_NOT_FATAL = "{failure}. This is non-fatal and will be retried next time you apply. Error: {message}"
 _RETRIES = 5
+_DEFAULT_MANAGER = "kubectl"
+_ANNOTATION_MANAGER = "kubectl-last-applied"
 
 
 def run(inv: Any) -> Steps[None]:
@@ -174,38 +177,49 @@ class _Applier:
     def _server_side(self, info: Info) -> None:
         if not info.name:
             raise CommandError("resource name may not be empty")
-        inv = self.inv
-        options = inv.write_options()
-        if "field-manager" not in inv.given:
-            options["field_manager"] = "kubectl"
+        manager = self.inv.flags["field-manager"] if "field-manager" in self.inv.given else _DEFAULT_MANAGER
         try:
-            stored = inv.access.patch(
-                info.resource,
-                info.name,
-                info.namespace,
-                info.object,
-                APPLY_PATCH,
-                force=inv.flags["force-conflicts"],
-                field_validation=self.validation,
-                **options,
-            )
+            stored = self._send_whole(info, info.object, manager, self.inv.flags["force-conflicts"])
         except ApiError as error:
             if error.reason == "Conflict":
                 raise CommandError(_CONFLICT.format(message=error.message)) from None
             raise
-        self._done(info, self._taken_over(info, stored, options), "serverside-applied")
+        if self.inv.dry_run == "none":
+            stored = self._migrated(info, stored, manager)
+        self._warn_of_deletion(stored)
+        self._done(info, stored, "serverside-applied")
 
-    def _taken_over(self, info: Info, stored: dict[str, Any], options: dict[str, Any]) -> dict[str, Any]:
-        """Merge the object's client-side apply entries in managedFields into this manager's, and return the object."""
-        entries = stored["metadata"].get("managedFields") or []
-        merged = upgraded(entries, options["field_manager"])
-        if merged is None or self.inv.dry_run == "server":
+    def _send_whole(self, info: Info, obj: dict[str, Any], manager: str, force: bool = False) -> dict[str, Any]:
+        options = self.inv.write_options() | {"field_manager": manager, "field_validation": self.validation}
+        return self.inv.access.patch(info.resource, info.name, info.namespace, obj, APPLY_PATCH, force=force, **options)
+
+    def _migrated(self, info: Info, stored: dict[str, Any], manager: str) -> dict[str, Any]:
+        """Move the fields of client-side apply to this manager, and return the object. A failure is only a warning."""
+        failure = f"failed to migrate {ANNOTATION} for Server-Side Apply"
+        try:
+            # The API server keeps the annotation up to date only for the default manager.
+            if manager == _DEFAULT_MANAGER and (annotation := annotation_to_keep(stored)):
+                stored = self._send_whole(info, annotation, _ANNOTATION_MANAGER)
+            entries = upgraded(stored["metadata"].get("managedFields") or [], manager)
+            if entries is None:
+                return stored
+            failure = "server rejected managed fields migration to Server-Side Apply"
+            patch = [
+                {"op": "replace", "path": "/metadata/managedFields", "value": entries},
+                {"op": "replace", "path": "/metadata/resourceVersion", "value": stored["metadata"]["resourceVersion"]},
+            ]
+            stored = self.inv.access.patch(info.resource, info.name, info.namespace, patch, JSON_PATCH)
+            # The second apply removes the fields that the manifest no longer has, because the manager now owns them.
+            failure = "failed to re-apply configuration after performing Server-Side Apply migration"
+            return self._send_whole(info, info.object, manager, self.inv.flags["force-conflicts"])
+        except ApiError as error:
+            self.inv.warn(_NOT_FATAL.format(failure=failure, message=error.message))
             return stored
-        patch = [
-            {"op": "replace", "path": "/metadata/managedFields", "value": merged},
-            {"op": "replace", "path": "/metadata/resourceVersion", "value": stored["metadata"]["resourceVersion"]},
-        ]
-        return self.inv.access.patch(info.resource, info.name, info.namespace, patch, JSON_PATCH)
+
+    def _warn_of_deletion(self, obj: dict[str, Any]) -> None:
+        if obj["metadata"].get("deletionTimestamp"):
+            name = obj["metadata"]["name"]
+            self.inv.complain(f"Warning: Detected changes to resource {name} which is currently being deleted.")
 
     def _three_way(self, info: Info) -> Steps[None]:
         live = self._current(info)
@@ -216,9 +230,10 @@ class _Applier:
             self.inv.warn(_MISSING.format(name=f"{info.resource.plural}/{info.name}", annotation=ANNOTATION))
         if self.inv.dry_run == "client":
             patch = make_patch(info, live)
-            self._done(info, _patched(info, live, patch), "configured" if patch else "unchanged")
-            return
-        patch, stored = yield from self._patch(info, live)
+            stored = _patched(info, live, patch)
+        else:
+            patch, stored = yield from self._patch(info, live)
+        self._warn_of_deletion(stored)
         self._done(info, stored, "configured" if patch else "unchanged")
 
     def _current(self, info: Info) -> dict[str, Any] | None:

@@ -39,6 +39,8 @@ def run(inv: Any) -> Steps[None]:
     ignoring = inv.flags["ignore-not-found"] or bool(inv.flags["all"] or inv.flags["selector"])
     deleted: list[tuple[Info, str]] = []
     for info in infos:
+        if inv.has_namespace and not inv.all_namespaces and not info.resource.namespaced:
+            inv.warn("deleting cluster-scoped resources, not scoped to the provided namespace")
         try:
             uid = remove(inv, info)
             if inv.flags["wait"] and uid:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
@@ -12,7 +12,7 @@ from k8slab.kube.api.request import STRATEGIC_MERGE_PATCH
 from k8slab.programs.kubectl import builder, duration
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.deadline import CELL_TIMEOUT
-from k8slab.programs.kubectl.failure import CommandError, Exit, describe_failure, raise_all
+from k8slab.programs.kubectl.failure import CommandError, Exit, raise_all
 from k8slab.programs.kubectl.flags import DRY_RUN, SELECTOR, boolean, integer, period, text
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.verbs.delete import gone
@@ -75,7 +75,7 @@ def _drain(inv: Any) -> Steps[None]:
             inv.print(f"{info.label} drained{inv.dry_run_suffix}")
         except (CommandError, _Refused) as error:
             lines = error.lines if isinstance(error, _Refused) else [error.text]
-            shown = lines[0] if len(lines) == 1 else "[" + ", ".join(lines) + "]"
+            shown = _listed(lines)
             inv.complain(f'error: unable to drain node "{info.name}" due to error: {shown}, continuing command...')
             failures += lines
     if pending:
@@ -89,6 +89,14 @@ class _Refused(Exception):
     def __init__(self, lines: list[str]) -> None:
         super().__init__("; ".join(lines))
         self.lines = lines
+
+
+class _Verdict(NamedTuple):
+    """The decision about one Pod. An error stops the drain of the node."""
+
+    evict: bool
+    error: str = ""
+    warning: str = ""
 
 
 class _Eviction:
@@ -111,47 +119,42 @@ class _Drain:
     def __init__(self, inv: Any, node: str) -> None:
         self.inv, self.node = inv, node
         self.timeout = inv.flags["timeout"]
-        self.errors: dict[str, list[str]] = {}
-        self.warnings: dict[str, list[str]] = {}
 
     def run(self) -> Steps[None]:
-        pods = self._pods()
-        chosen = [pod for pod in pods if self._take(pod)]
-        if self.errors:
-            raise _Refused(
-                [
-                    f"cannot delete {reason}: {', '.join(names)}"
-                    for reason, names in sorted(self.errors.items(), key=_rank)
-                ]
-            )
-        if self.warnings:
-            self.inv.warn("; ".join(f"{reason}: {', '.join(names)}" for reason, names in self.warnings.items()))
-        yield from self._evict(chosen)
+        verdicts = self._verdicts()
+        if errors := _grouped(verdicts, "error"):
+            raise _Refused([f"cannot delete {line}" for line in sorted(errors, key=_rank)])
+        if warnings := _grouped(verdicts, "warning"):
+            self.inv.warn("; ".join(warnings))
+        yield from self._evict([pod for pod, verdict in verdicts if verdict.evict])
+
+    def _verdicts(self) -> list[tuple[dict[str, Any], _Verdict]]:
+        return [(pod, self._verdict(pod)) for pod in self._pods()]
 
     def _pods(self) -> list[dict[str, Any]]:
         inv = self.inv
         resource = inv.access.scheme.resource("pods")
         return inv.access.list(resource, None, inv.flags["pod-selector"], f"spec.nodeName={self.node}")
 
-    def _take(self, pod: dict[str, Any]) -> bool:
-        """Return whether to evict the Pod, and record any errors and warnings about it."""
+    def _verdict(self, pod: dict[str, Any]) -> _Verdict:
+        """Decide whether to evict the Pod."""
         flags, metadata = self.inv.flags, pod["metadata"]
-        finished = (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed")
         if _MIRROR in (metadata.get("annotations") or {}) or self._is_overdue(metadata):
-            return False
-        if self._is_daemon(pod) and not (finished and metadata.get("deletionTimestamp")):
-            self._note(pod, _DAEMON, flags["ignore-daemonsets"], "--ignore-daemonsets to ignore", f"ignoring {_DAEMON}")
-            return False
-        if _has_local_storage(pod) and not finished:
-            flag = flags["delete-emptydir-data"]
-            self._note(pod, _LOCAL, flag, "--delete-emptydir-data to override", "")
-            if not flag:
-                return False
-        if not _controller(pod) and not finished:
-            self._note(pod, _BARE, flags["force"], "--force to override", f"deleting {_BARE}")
-            if not flags["force"]:
-                return False
-        return True
+            return _Verdict(False)
+        if (pod.get("status") or {}).get("phase") in ("Succeeded", "Failed"):
+            return _Verdict(True)
+        owner = _controller(pod)
+        if owner and (owner.get("apiVersion"), owner.get("kind")) == ("apps/v1", "DaemonSet"):
+            verdict = self._daemon_verdict(owner["name"], metadata["namespace"])
+            if not verdict.evict:
+                return verdict
+        if _has_local_storage(pod) and not flags["delete-emptydir-data"]:
+            return _Verdict(False, error=f"{_LOCAL} (use --delete-emptydir-data to override)")
+        if owner:
+            return _Verdict(True)
+        if flags["force"]:
+            return _Verdict(True, warning=f"deleting {_BARE}")
+        return _Verdict(False, error=f"{_BARE} (use --force to override)")
 
     def _is_overdue(self, metadata: dict[str, Any]) -> bool:
         """Return whether a Pod should have been gone for longer than --skip-wait-for-delete-timeout."""
@@ -160,23 +163,16 @@ class _Drain:
             return False
         return bool((self.inv.session.clock.unix_us - timestamps.parse(deleted)) // SECOND > seconds)
 
-    def _is_daemon(self, pod: dict[str, Any]) -> bool:
-        owner = _controller(pod)
-        if not owner or owner.get("kind") != "DaemonSet":
-            return False
-        resource = self.inv.access.scheme.resource("daemonsets.apps")
+    def _daemon_verdict(self, name: str, namespace: str) -> _Verdict:
+        inv = self.inv
         try:
-            self.inv.access.get(resource, owner["name"], pod["metadata"]["namespace"])
+            inv.access.get(inv.access.scheme.resource("daemonsets.apps"), name, namespace)
         except ApiError as error:
-            return error.reason != "NotFound"
-        return True
-
-    def _note(self, pod: dict[str, Any], what: str, allowed: bool, hint: str, warning: str) -> None:
-        name = f"{pod['metadata']['namespace']}/{pod['metadata']['name']}"
-        if allowed and warning:
-            self.warnings.setdefault(warning, []).append(name)
-        elif not allowed:
-            self.errors.setdefault(f"{what} (use {hint})", []).append(name)
+            is_forced = error.reason == "NotFound" and inv.flags["force"]
+            return _Verdict(True) if is_forced else _Verdict(False, error=error.message)
+        if inv.flags["ignore-daemonsets"]:
+            return _Verdict(False, warning=f"ignoring {_DAEMON}")
+        return _Verdict(False, error=f"{_DAEMON} (use --ignore-daemonsets to ignore)")
 
     def _evict(self, pods: list[dict[str, Any]]) -> Steps[None]:
         inv = self.inv
@@ -204,20 +200,22 @@ class _Drain:
             if not times:
                 break
             yield self.inv.pause(max(min(times) - clock.now, 0))
-        self._tell_failures([each for each in evictions if each.error])
+        errors = [each.error for each in evictions if each.error]
+        if errors:
+            self._tell_failures(errors, deadline is not None and clock.now >= deadline)
+            raise _Refused(errors)
 
     def _go_on(self, eviction: _Eviction, deadline: int | None) -> None:
         now, metadata = self.inv.session.clock.now, eviction.pod["metadata"]
         about = f'error when evicting pods/"{metadata["name"]}" -n "{metadata["namespace"]}"'
         late = deadline is not None and now >= deadline
-        timed_out = f"global timeout reached: {self.timeout}"
         if eviction.accepted:
-            self._look(eviction, timed_out if late else "")
+            self._look(eviction, late)
             return
         if eviction.asked:
             self.inv.print(f"evicting pod {metadata['namespace']}/{metadata['name']}")
         if late:
-            eviction.fail(f"{about}: {timed_out}")
+            eviction.fail(f"{about}: global timeout reached: {self.timeout}")
         else:
             self._ask(eviction, about)
 
@@ -236,9 +234,9 @@ class _Drain:
                 self.inv.complain(f"{about} (will retry after 5s): {error.message}")
                 eviction.next_at = now + _RETRY
             else:
-                eviction.fail(f"{about}: {describe_failure(error).removeprefix('error: ')}")
+                eviction.fail(f"{about}: {error.message}")
 
-    def _look(self, eviction: _Eviction, timed_out: str) -> None:
+    def _look(self, eviction: _Eviction, late: bool) -> None:
         """Check whether an evicted Pod is gone."""
         inv, metadata = self.inv, eviction.pod["metadata"]
         info = Info(inv.access.scheme.resource("pods"), metadata["namespace"], metadata["name"])
@@ -249,23 +247,20 @@ class _Drain:
             inv.access.get(info.resource, info.name, info.namespace)["metadata"]
         ):
             eviction.next_at = None
-        elif timed_out:
+        elif late:
             place = f'pod "{info.name}" in namespace "{info.namespace}"'
-            eviction.fail(f"error when waiting for {place} to terminate: {timed_out}")
+            eviction.fail(f"error when waiting for {place} to terminate: context deadline exceeded")
         else:
             eviction.next_at = inv.session.clock.now + SECOND
 
-    def _tell_failures(self, failed: list[_Eviction]) -> None:
-        if not failed:
-            return
-        lines = [each.error for each in failed]
-        shown = lines[0] if len(lines) == 1 else "[" + ", ".join(lines) + "]"
-        self.inv.complain(f'There are pending pods in node "{self.node}" when an error occurred: {shown}')
-        for each in failed:
-            self.inv.complain(f"pod/{each.pod['metadata']['name']}")
-        if self.timeout != self.inv.flags["timeout"] and "global timeout" in shown:
+    def _tell_failures(self, errors: list[str], late: bool) -> None:
+        pending = [pod["metadata"]["name"] for pod, verdict in self._verdicts() if verdict.evict]
+        if pending:
+            self.inv.complain(f'There are pending pods in node "{self.node}" when an error occurred: {_listed(errors)}')
+        for name in pending:
+            self.inv.complain(f"pod/{name}")
+        if late and self.timeout != self.inv.flags["timeout"]:
             self.inv.complain("k8slab: the lab stopped waiting. Without --timeout, a real kubectl drain waits forever")
-        raise _Refused(lines)
 
     def _request(self, pod: dict[str, Any]) -> None:
         inv, metadata = self.inv, pod["metadata"]
@@ -281,9 +276,22 @@ class _Drain:
         )
 
 
-def _rank(error: tuple[str, list[str]]) -> int:
+def _grouped(verdicts: list[tuple[dict[str, Any], _Verdict]], field: str) -> list[str]:
+    """Return one line for each distinct error or warning, with the Pods that it is about."""
+    names: dict[str, list[str]] = {}
+    for pod, verdict in verdicts:
+        if reason := getattr(verdict, field):
+            names.setdefault(reason, []).append(f"{pod['metadata']['namespace']}/{pod['metadata']['name']}")
+    return [f"{reason}: {', '.join(pods)}" for reason, pods in names.items()]
+
+
+def _listed(errors: list[str]) -> str:
+    return errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]"
+
+
+def _rank(error: str) -> int:
     """Return a fixed sort rank for an error. The real command lists errors in no particular order."""
-    return next(index for index, what in enumerate((_LOCAL, _DAEMON, _BARE)) if error[0].startswith(what))
+    return next(index for index, what in enumerate((_LOCAL, _DAEMON, _BARE, "")) if error.startswith(what))
 
 
 def _controller(pod: dict[str, Any]) -> dict[str, Any] | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
 from k8slab.errors import ApiError
@@ -54,9 +55,10 @@ def _replace(inv: Any, info: Info) -> dict[str, Any]:
     if inv.flags["force"]:
         return inv.access.create(info.resource, obj, info.namespace, **options)
     if not obj["metadata"].get("resourceVersion"):
-        # Without a resourceVersion, the replacement is unconditional, so use the current version.
-        live = inv.access.get(info.resource, info.name, info.namespace)
-        obj = {**obj, "metadata": {**obj["metadata"], "resourceVersion": live["metadata"]["resourceVersion"]}}
+        # The replacement takes the current version. A missing object is sent too, because a PUT creates some kinds.
+        with suppress(ApiError):
+            live = inv.access.get(info.resource, info.name, info.namespace)
+            obj = {**obj, "metadata": {**obj["metadata"], "resourceVersion": live["metadata"]["resourceVersion"]}}
     return inv.access.update(info.resource, obj, info.namespace, inv.flags["subresource"], **options)
 
 

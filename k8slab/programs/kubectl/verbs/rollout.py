@@ -19,13 +19,12 @@ from k8slab.programs.kubectl.flags import DRY_RUN, FILES, PRINT, SELECTOR, Flag,
 from k8slab.programs.kubectl.lastapplied import ANNOTATION as LAST_APPLIED
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.printers import Printer
-from k8slab.programs.kubectl.revisions import CHANGE_CAUSE, Revision, history, pick
+from k8slab.programs.kubectl.revisions import CHANGE_CAUSE, Revision, history, pick, plain_template
 from k8slab.programs.kubectl.statusviewer import rollout_message
 from k8slab.programs.kubectl.waiting import Steps
 from k8slab.programs.kubectl.watching import Collector
 
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
-_HASH = "pod-template-hash"
 _KEPT = ("kubectl.kubernetes.io/last-applied-configuration", "deployment.kubernetes.io/revision",
          "deployment.kubernetes.io/revision-history", "deployment.kubernetes.io/desired-replicas",
          "deployment.kubernetes.io/max-replicas", "deprecated.deployment.rollback.to")  # fmt: skip
@@ -157,18 +156,18 @@ def _warn_of_apply(inv: Any, info: Info) -> None:
 
 def _undo_one(inv: Any, info: Info, wanted: int, printer: Printer) -> None:
     _warn_of_apply(inv, info)
-    if (info.object.get("spec") or {}).get("paused"):
+    revision = pick(history(inv, info, "rollbacker"), wanted, info)
+    template = plain_template(revision.template)
+    if inv.dry_run == "client":
+        intent = "" if info.resource.kind == "Deployment" else "will roll back to "
+        inv.print(f"{info.label} {intent}{_template_text(revision)}{inv.dry_run_suffix}")
+        return
+    if info.object["spec"].get("paused"):
         raise CommandError(
             "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again"
         )
-    label = f'{info.resource.kind.lower()} "{info.name}"'
-    revision = pick(history(inv, info), wanted, label)
-    template = _plain_template(revision.template)
-    if inv.dry_run == "client":
-        inv.print(f"{info.label} {_template_text(revision)}{inv.dry_run_suffix}")
-        return
-    if template == _plain_template(info.object["spec"]["template"]):
-        printer.show(info.object, f"skipped rollback (current template already matches revision {revision.number})")
+    if template == plain_template(info.object["spec"]["template"]):
+        printer.show(info.object, f"skipped rollback (current template already matches revision {wanted})")
         return
     dry_run = inv.dry_run == "server"
     patch: Any
@@ -176,17 +175,11 @@ def _undo_one(inv: Any, info: Info, wanted: int, printer: Printer) -> None:
         patch, kind = _deployment_patch(info, revision, template), JSON_PATCH
     else:
         patch, kind = revision.source.get("data") or {}, STRATEGIC_MERGE_PATCH
-    inv.access.patch(info.resource, info.name, info.namespace, patch, kind, dry_run=dry_run)
+    try:
+        inv.access.patch(info.resource, info.name, info.namespace, patch, kind, dry_run=dry_run)
+    except ApiError as error:
+        raise CommandError(f"failed restoring revision {wanted}: {error.message}") from None
     printer.show(info.object, "rolled back")
-
-
-def _plain_template(template: dict[str, Any]) -> dict[str, Any]:
-    metadata = dict(template.get("metadata") or {})
-    labels = {key: value for key, value in (metadata.get("labels") or {}).items() if key != _HASH}
-    metadata = {key: value for key, value in metadata.items() if key != "creationTimestamp"} | (
-        {"labels": labels} if labels else {}
-    )
-    return {**template, "metadata": metadata}
 
 
 def _deployment_patch(info: Info, revision: Revision, template: dict[str, Any]) -> list[dict[str, Any]]:

@@ -7,6 +7,7 @@ from typing import Any
 
 from k8slab.errors import ApiError
 from k8slab.kube.api.request import STRATEGIC_MERGE_PATCH
+from k8slab.kube.rules.validation import names
 from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.failure import CommandError, raise_all
@@ -67,11 +68,13 @@ def _parse(specs: list[str]) -> _Specs:
     found = _Specs()
     for spec in specs:
         if spec.endswith("-"):
-            key, _, effect = spec[:-1].partition(":")
-            _check_effect(effect) if effect else None
-            found.drop.append((key.partition("=")[0], effect))
-        else:
-            found.add.append(_taint_of(spec))
+            taint = _taint_of(spec[:-1])
+            found.drop.append((taint["key"], taint["effect"]))
+            continue
+        taint = _taint_of(spec)
+        if not taint["effect"]:
+            raise CommandError(f"invalid taint spec: {spec}")
+        found.add.append(taint)
     keys = [(taint["key"], taint["effect"]) for taint in found.add]
     twice = next((key for key in keys if keys.count(key) > 1), None)
     if twice is not None:
@@ -80,12 +83,16 @@ def _parse(specs: list[str]) -> _Specs:
 
 
 def _taint_of(spec: str) -> dict[str, Any]:
-    left, colon, effect = spec.rpartition(":")
-    key, equals, value = left.partition("=")
-    if not colon or not key:
-        raise CommandError(f"unknown taint spec: {spec}" if not colon else f"invalid taint spec: {spec}")
-    _check_effect(effect)
-    return {"key": key, **({"value": value} if equals else {}), "effect": effect}
+    """Parse `key[=value]:effect`. Without an effect, the whole text is the key."""
+    left, colon, effect = spec.partition(":")
+    if ":" in effect or (colon and left.count("=") > 1):
+        raise CommandError(f"invalid taint spec: {spec}")
+    if colon:
+        _check_effect(effect)
+    key, _, value = left.partition("=") if colon else (left, "", "")
+    if problems := names.label_value(value) or names.qualified_name(key):
+        raise CommandError(_BAD.format(spec=spec, reason="; ".join(problems)))
+    return {"key": key, **({"value": value} if value else {}), "effect": effect}
 
 
 def _check_effect(effect: str) -> None:
