@@ -103,9 +103,11 @@ newest: $(STAMP)  ## the wheel's main jobs with conda-forge's newest Python, or 
 installations: test-tools $(ALL_WHEELS)  ## each extra alone in a clean environment, and each generated recipe
 	$(PYTEST) --dist load tests/installation $(TEST_OPTIONS)
 
-conformance: $(STAMP)  ## the lessons' commands on a real control plane and in the lab, compared; needs micromamba
+conformance: $(STAMP)  ## the lessons' and generated commands on a real control plane and in the lab; needs micromamba. SEEDS="100 200" generates others
 	tests/real_cluster/install
+	tests/comparison/install
 	$(BIN)/python -m tests.real_cluster.conformance
+	$(BIN)/python -m tests.real_cluster.differential run $(or $(SEEDS),0 100)
 
 upstream: $(STAMP)  ## Kubernetes' own conformance tests against `k8slab serve`; needs Debian 12. TESTS="6 150" runs some
 	$(BIN)/python -m tests.upstream $(TESTS)

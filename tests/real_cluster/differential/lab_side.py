@@ -21,15 +21,17 @@ WATCHED = ("replicasets", "controllerrevisions", "events", "jobs")
 
 
 @functools.cache
-def _booted() -> Lab:
+def booted_lab() -> Lab:
+    """Return the lab of which each sequence gets a copy."""
     lab = Lab(workers=2)
     lab.kubectl(["create", "namespace", NAMESPACE], echo=False)
     lab.run(AFTER_COMMAND)
     return lab
 
 
-def play_in_lab(steps: Iterable[Kubectl]) -> Recording:
-    lab, recording, backoff = _booted().fork(), Recording(), JobBackoff()
+def play_in_lab(steps: Iterable[Kubectl], original: Lab | None = None) -> Recording:
+    lab = (original or booted_lab()).fork()
+    recording, backoff = Recording(), JobBackoff()
     for step in steps:
         command = fill(step.command, NAMESPACE, lambda: _objects(lab, ("pods", "persistentvolumes")))
         stdin = fill(step.stdin, NAMESPACE, lambda: _objects(lab, ("pods", "persistentvolumes")))
