@@ -91,7 +91,7 @@ QUESTIONS = {
     "ImagePullBackOff": "Why is my Pod in ImagePullBackOff?",
     "service not reachable": "Why is my Service not reachable?",
     # Sphinx's own ranking answers the other queries.
-    "late work": "Late work",
+    "jailed processes": "Jailed processes",
 }
 
 
