@@ -39,6 +39,15 @@ MOUNT_FAILED = Rule(
     sentence=_NO_CONTAINERS,
     until=N_("all its volumes can be mounted"),
 )
+_OTHER_CONTAINER = N_("you re-create the Pod with the name of one of its containers")
+VOLUME_CONTAINER_MISSING = Rule(
+    "kubelet/volume-container-missing",
+    N_("a resourceFieldRef in a volume has the containerName {wanted}, and the Pod has no such container"),
+    {"volumes": Field("spec.volumes[{volume}]")},
+    sentence=_NO_CONTAINERS,
+    until=_OTHER_CONTAINER,
+    is_stuck=True,
+)
 NOT_ATTACHED = Rule(
     "kubelet/not-attached",
     N_("at the last check, the volume {volumes} was not yet attached to the node and reported as in use"),
@@ -56,6 +65,13 @@ NO_SANDBOX = Rule(
     N_("at the last attempt, the container runtime could not create the Pod's sandbox"),
     sentence=_NO_CONTAINERS,
     until=N_("the runtime runs and supports the Pod's settings"),
+    is_stuck=True,
+)
+SANDBOX_OUT_OF_MEMORY = Rule(
+    "kubelet/sandbox-out-of-memory",
+    N_("the Pod's memory limit is too small to start any process; note that the suffix m means thousandths of a byte"),
+    sentence=_NO_CONTAINERS,
+    until=N_("you re-create the Pod with a larger memory limit"),
     is_stuck=True,
 )
 
@@ -151,6 +167,14 @@ ENV_KEY_MISSING = Rule(
     {"reference": Field(CONTAINER + ".{setting}")},
     sentence=_CANNOT_START,
     until=_HAS_KEY,
+    is_stuck=True,
+)
+ENV_CONTAINER_MISSING = Rule(
+    "kubelet/env-container-missing",
+    N_("a resourceFieldRef in its environment has the containerName {wanted}, and the Pod has no such container"),
+    {"reference": Field(CONTAINER + ".env[{variable}].valueFrom.resourceFieldRef.containerName")},
+    sentence=_CANNOT_START,
+    until=_OTHER_CONTAINER,
     is_stuck=True,
 )
 _USER: dict[str, Field | Flag] = {

@@ -17,12 +17,11 @@ from k8slab.engine.kubelet import Kubelet
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
 from k8slab.engine.kubelet.processes.cpu_shares import (
     SYSTEM_CPU,
-    Want,
     ceiling,
     limit_of,
     shared,
-    shares_of,
     system_memory,
+    within_limits,
 )
 from k8slab.kube.api import quantity
 
@@ -269,8 +268,8 @@ class UsageHistory:
             memories.append(memory)
             varies = varies or not is_steady or container.demand.is_felt_after(scrape)
         capacity = quantity.milli(kubelet.node.cpu) - SYSTEM_CPU
-        if sum(cpus) > capacity:
-            cpus = shared([Want(cpu, shares_of(c)) for cpu, (_, c) in zip(cpus, running, strict=True)], capacity)
+        if sum(cpus) > capacity or any(container.pod_resources is not None for _, container in running):
+            cpus = shared(within_limits(running, cpus), capacity)
         found = {(NODE, node): Usage(SYSTEM_CPU + sum(cpus), system_memory(kubelet.memory_capacity) + sum(memories))}
         # metrics-server reports a Pod only after two scrapes of all its containers.
         young = {id(worker) for worker, container in running if container.started_at > scrape - RESOLUTION}

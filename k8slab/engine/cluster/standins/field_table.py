@@ -187,7 +187,9 @@ _VOLUMES = {
     "EphemeralVolumeSource": Section("volumeClaimTemplate"),
     "PersistentVolumeClaimTemplate": Section("metadata spec"),
     "HostPathVolumeSource": Section("path type"),
-    "NFSVolumeSource": Section("path server", not_simulated=_WRITABLE),
+    "NFSVolumeSource": Section(
+        "path", not_simulated={**_WRITABLE, "server": "no server is contacted, so the mount always succeeds"}
+    ),
     "PersistentVolumeClaimVolumeSource": Section("claimName readOnly"),
     "ProjectedVolumeSource": Section("defaultMode sources", {"defaultUser": DROPPED}),
     "VolumeProjection": Section(

@@ -10,7 +10,7 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.csi.drivers import DRIVERS, Driver, brought
 from k8slab.engine.controllers.csi.topology import reachable_from
@@ -27,6 +27,8 @@ with lazy_imports(globals()):
 
 FINALIZER = "external-provisioner.volume.kubernetes.io/finalizer"
 DELETION_SECRET = "volume.kubernetes.io/provisioner-deletion-secret"
+RESYNC = 900 * SECOND
+"""The period after which a provisioner looks again at a claim that it has given up."""
 
 NEEDED = Rule(
     "provisioner/needed",
@@ -52,6 +54,22 @@ UNSUPPORTED = Rule(
     },
     sentence=N_("{actor} cannot create a volume for {objects}."),
     until=N_("you replace the claim or its StorageClass"),
+    is_stuck=True,
+)
+NO_BLOCK_VOLUMES = Rule(
+    "provisioner/no-block-volumes",
+    N_("the claim has volumeMode Block, and the provisioner {driver} creates only file systems"),
+    {"mode": Field("spec.volumeMode")},
+    sentence=UNSUPPORTED.sentence,
+    until=UNSUPPORTED.until,
+    is_stuck=True,
+)
+NO_ATTRIBUTES = Rule(
+    "provisioner/no-attributes",
+    N_("at the last attempt, the driver {driver} had no VolumeAttributesClass {class}"),
+    {"class": Field("spec.volumeAttributesClassName")},
+    sentence=UNSUPPORTED.sentence,
+    until=N_("that class exists with this driverName"),
     is_stuck=True,
 )
 NODE_GONE = Rule(
@@ -120,13 +138,48 @@ class VolumeProvisioner(Controller):
         if driver is None:
             self.hold(claim, NOT_RUNNING.on(claim, driver=name, storage_class=chosen))
             return Result(requeue=True)
-        if chosen is None or not driver.refusal(claim, notes.get(SELECTED_NODE, "")):
+        refusal = None if chosen is None else self._refusal(driver, chosen, claim)
+        if refusal is None:
             self.release(claim)
         if chosen is None or self.volumes.get("", _volume_name(claim)) is not None:
             return None
         if chosen.volumeBindingMode == "WaitForFirstConsumer" and SELECTED_NODE not in notes:
             return None
+        if refusal is not None and not driver.is_csi and driver.lacks_volume_mode(claim):
+            # The controller checks the volume mode before it calls the provisioner, and does not retry.
+            self._refuse(driver, claim, refusal)
+            return Result(requeue_after=RESYNC)
         return self._take_time(driver, chosen, claim)
+
+    def _refusal(self, driver: Driver, chosen: StorageClass, claim: PersistentVolumeClaim) -> Decision | None:
+        """Return why a driver cannot provision a claim, with the text of the Event as its `message`, or None."""
+        failed = f'failed to provision volume with StorageClass "{chosen.metadata.name}": '
+        why = driver.refusal(claim, (claim.metadata.annotations or {}).get(SELECTED_NODE, ""))
+        if driver.lacks_volume_mode(claim):
+            text = failed + why if driver.is_csi else f"{driver.name} does not support block volume provisioning"
+            return NO_BLOCK_VOLUMES.on(claim, driver=driver.name, message=text)
+        if why:
+            return UNSUPPORTED.on(claim, driver=driver.name, storage_class=chosen, problem=why, message=failed + why)
+        if driver.is_csi and (why := self._attributes_error(driver, claim.spec.volumeAttributesClassName)):
+            return NO_ATTRIBUTES.on(claim, driver=driver.name, message=failed + why)
+        return None
+
+    def _attributes_error(self, driver: Driver, name: str | None) -> str:
+        """Return why a CSI driver cannot use the VolumeAttributesClass that a claim names, or ""."""
+        if not name:
+            return ""
+        try:
+            own = self.client.get("volumeattributesclasses", name).driverName
+        except ApiError as error:
+            if error.code != 404:
+                raise
+            return error.message
+        text = f"VAC {name} referenced in PVC is for driver {own} which does not match driver name {driver.name}"
+        return "" if own == driver.name else text
+
+    def _refuse(self, driver: Driver, claim: PersistentVolumeClaim, because: Decision) -> None:
+        self.hold(claim, because)
+        self._recorder(driver).event(claim, "Warning", "ProvisioningFailed", because.values["message"])
 
     def _driver(self, name: str) -> Driver | None:
         """Return a built-in driver, or one that a running Pod names in an environment variable or argument."""
@@ -159,11 +212,8 @@ class VolumeProvisioner(Controller):
         if node_name and node is None:
             self._choose_again(claim, node_name)
             return None
-        why = driver.refusal(claim, node_name)
-        if why:
-            text = f'failed to provision volume with StorageClass "{chosen.metadata.name}": {why}'
-            self.hold(claim, UNSUPPORTED.on(claim, driver=driver.name, storage_class=chosen, problem=why, message=text))
-            self._recorder(driver).event(claim, "Warning", "ProvisioningFailed", text)
+        if refusal := self._refusal(driver, chosen, claim):
+            self._refuse(driver, claim, refusal)
             return Result(requeue=True)
         self.say(
             f"{claim.metadata.namespace}/{claim.metadata.name} needs a volume of class {chosen.metadata.name}",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 
@@ -15,7 +15,12 @@ from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
 from k8slab.programs.runtime.numbers_text import quoted
 
-_REFERENCE = re.compile(r"\$(\$)?\(([^)]*)\)")
+_REFERENCE = re.compile(r"\$\$|\$\(([^)]*)\)")
+#: One entry of an env file: a blank line, a comment, a name without a value, or a value in single quotes.
+_FILE_ENTRY = re.compile(r"[ \t]*(?:#.*|([^=\s#][^=\n]*(?<![ \t]))=(?:[ \t].*|'([^']*)'[ \t]*(?:#.*)?))?\r?(?:\n|\Z)")
+_UNREADABLE_FILE = "couldn't parse env file"
+#: The variables that the container runtime sets, besides those of the image.
+_FROM_RUNTIME = ("HOME", "HOSTNAME", "TERM")
 
 
 KINDS = {"configmaps": "ConfigMap", "secrets": "Secret"}
@@ -46,6 +51,15 @@ class ConfigError(Exception):
     def __init__(self, message: str, missing: Missing | None = None) -> None:
         super().__init__(message)
         self.missing = missing
+
+
+class UnknownContainer(ConfigError):
+    """Raised when a `resourceFieldRef` names no container of its Pod. `volume` is the volume that has it, if any."""
+
+    def __init__(self, name: str, volume: str = "") -> None:
+        prefix = f'MountVolume.SetUp failed for volume "{volume}" : ' if volume else ""
+        super().__init__(f"{prefix}container {name} not found")
+        self.name, self.volume = name, volume
 
 
 class Lookup:
@@ -107,7 +121,7 @@ def environment(
         found.update(_from_env_from(source, lookup))
     for variable in container.env or ():
         if variable.valueFrom is not None and variable.valueFrom.fileKeyRef is not None:
-            value = _from_file(variable.valueFrom.fileKeyRef, volumes or {})
+            value = _from_file(pod, variable.valueFrom.fileKeyRef, volumes or {})
         else:
             value = _value(pod, container, variable, lookup, facts, {**services, **found})
         if value is not None:
@@ -126,6 +140,18 @@ def from_manifest(container: core.Container, env: dict[str, str], lookup: Lookup
     return {name: env[name] for name in (*names, *(each.name for each in container.env or ())) if name in env}
 
 
+def expandable(container: core.Container, env: dict[str, str], lookup: Lookup, image: Iterable[str]) -> dict[str, str]:
+    """Return the variables that `$(NAME)` can refer to in a container's command, args and subPathExprs.
+
+    The kubelet expands these fields, so it knows neither the runtime's variables nor those that `image` names.
+    """
+    paths = (mount.subPathExpr or "" for mount in container.volumeMounts or ())
+    if not any("$(" in text for text in (*(container.command or ()), *(container.args or ()), *paths)):
+        return {}
+    hidden = {*_FROM_RUNTIME, *image} - from_manifest(container, env, lookup).keys()
+    return {name: value for name, value in env.items() if name not in hidden}
+
+
 def references(container: core.Container) -> Iterator[Reference]:
     """Yield each ConfigMap and Secret that a container's environment reads, with the field that names it."""
     for kind, prefix in (("ConfigMap", "configMap"), ("Secret", "secret")):
@@ -140,18 +166,12 @@ def references(container: core.Container) -> Iterator[Reference]:
 
 
 def expand(text: str, env: dict[str, str]) -> str:
-    """Replace `$(NAME)`; unknown names stay, `$$(NAME)` is an escape.
+    """Replace `$(NAME)` with its value and `$$` with `$`. Unknown names stay.
 
-    >>> expand("$(A) $$(A) $(B)", {"A": "1"})
-    '1 $(A) $(B)'
+    >>> expand("$(A) $$(A) $(B) a$$b", {"A": "1"})
+    '1 $(A) $(B) a$b'
     """
-
-    def one(found: re.Match[str]) -> str:
-        if found[1]:
-            return f"$({found[2]})"
-        return env.get(found[2], found[0])
-
-    return _REFERENCE.sub(one, text)
+    return _REFERENCE.sub(lambda found: "$" if found[0] == "$$" else env.get(found[1], found[0]), text)
 
 
 def _from_env_from(source: core.EnvFromSource, lookup: Lookup) -> dict[str, str]:
@@ -187,21 +207,29 @@ def _value(
     return None
 
 
-def _from_file(reference: core.FileKeySelector, volumes: dict[str, dict[str, str]]) -> str | None:
-    """Read a variable from an env file that an init container wrote, with lines such as `NAME='value'`."""
+def _from_file(pod: core.Pod, reference: core.FileKeySelector, volumes: dict[str, dict[str, str]]) -> str | None:
+    """Read a variable from an env file that an init container wrote. An empty value counts as missing."""
     text = volumes.get(reference.volumeName, {}).get(reference.path.strip("/"))
-    if text is None:
-        if reference.optional:
-            return None
-        raise ConfigError(f"environment variable file {reference.path!r} not found in volume {reference.volumeName!r}")
-    for line in str(text).splitlines():
-        name, equals, value = line.strip().partition("=")
-        if equals and name.strip() == reference.key and not line.lstrip().startswith("#"):
-            quoted = re.fullmatch(r"\s*(['\"])(.*)\1\s*", value)
-            return quoted[2] if quoted else value.strip()
-    if reference.optional:
-        return None
-    raise ConfigError(f"environment variable key {reference.key!r} not found in file {reference.path!r}")
+    if text is None and not reference.optional:
+        raise ConfigError(_UNREADABLE_FILE)
+    value = _file_value(str(text or ""), reference.key)
+    if value or reference.optional:
+        return value or None
+    folder = f"/var/lib/kubelet/pods/{pod.metadata.uid}/volumes/kubernetes.io~empty-dir/{reference.volumeName}"
+    raise ConfigError(f'environment variable key "{reference.key}" not found in file "{folder}/{reference.path}"')
+
+
+def _file_value(text: str, key: str) -> str:
+    """Return a key's first value in an env file, or "". Raise ConfigError if an entry up to there is malformed."""
+    position = 0
+    while position < len(text):
+        entry = _FILE_ENTRY.match(text, position)
+        if entry is None:
+            raise ConfigError(_UNREADABLE_FILE)
+        if entry[1] == key:
+            return entry[2] or ""
+        position = entry.end()
+    return ""
 
 
 def _keyed(resource: str, kind: str, title: str, reference: Any, lookup: Lookup) -> str | None:
@@ -243,16 +271,18 @@ def field_value(pod: core.Pod, path: str, facts: dict[str, str]) -> str:
 def resource_value(pod: core.Pod, container: core.Container, reference: Any, facts: dict[str, str]) -> str:
     """Return a downward API resource amount, rounded up to the divisor.
 
-    A limit defaults to the Pod's, and then to the node's allocatable.
+    A limit defaults to the Pod's, and then to the node's allocatable. Raise UnknownContainer for a wrong containerName.
     """
     if reference.containerName:
-        every = (*(pod.spec.initContainers or ()), *pod.spec.containers)
-        container = next((c for c in every if c.name == reference.containerName), container)
+        every = {each.name: each for each in (*(pod.spec.initContainers or ()), *pod.spec.containers)}
+        if reference.containerName not in every:
+            raise UnknownContainer(reference.containerName)
+        container = every[reference.containerName]
     group, _, name = reference.resource.partition(".")
     resources = container.resources
     amounts = (getattr(resources, group) if resources else None) or {}
     amount = amounts.get(name)
-    if amount is None and group == "limits":
+    if group == "limits" and not quantity.milli(amount or "0"):
         of_pod = (pod.spec.resources.limits if pod.spec.resources else None) or {}
         amount = of_pod.get(name) or facts.get(f"allocatable.{name}")
     divisor = quantity.milli(reference.divisor or "1") or 1000

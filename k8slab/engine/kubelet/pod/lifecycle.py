@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.engine.kubelet.pod.container import Container
-from k8slab.engine.kubelet.prober.run import asked, fetch, port_number, url
+from k8slab.engine.kubelet.prober.run import PLAIN, asked, fetch, port_number, url
 from k8slab.kube.api import core_v1 as core
 from k8slab.programs.containers.command_support import lacks_command
 from k8slab.programs.runtime.dialects import SHELLS
@@ -62,15 +62,22 @@ def run_hook(hook: core.LifecycleHandler | None, container: Container, worker: A
             return HookResult(0, f"exec: {quoted(command[0])}: executable file not found")
         return result_of(command, *container.process.execute(command, now, hook=True))
     if hook.httpGet is not None:
-        get = hook.httpGet
-        asks = asked(core.Probe(httpGet=get), container, worker, now)
-        status, trouble = fetch(get, container, worker, now, asks)
-        took = 0
-        if status == NO_ANSWER:
-            took = DIALS
-            trouble = f"dial tcp {get.host or worker.ip}:{port_number(container.spec, get.port)}: i/o timeout"
-        if trouble:
-            return HookResult(took, f"Get {quoted(url(get, container, worker.ip))}: {trouble}")
-        failure = "" if 200 <= status < 400 else f"HTTP request failed with status code {status}"
-        return HookResult(10 * MILLISECOND, failure)
+        return _request(hook.httpGet, container, worker, now)
     return HookResult(0, "")
+
+
+def _request(get: core.HTTPGetAction, container: Container, worker: Any, now: int) -> HookResult:
+    """Run an httpGet hook. Unlike a probe, it succeeds with any status code, and falls back from HTTPS to HTTP."""
+    asks = asked(core.Probe(httpGet=get), container, worker, now)
+    status, trouble = fetch(get, container, worker, now, asks)
+    address = f"{get.host or worker.ip}:{port_number(container.spec, get.port)}"
+    if trouble == PLAIN and not fetch(get.replace(scheme="HTTP"), container, worker, now, asks)[1]:
+        text = f"request to HTTPS lifecycle hook {address} got HTTP response, retry with HTTP succeeded"
+        worker.event("Warning", "LifecycleHTTPFallback", text)
+        trouble = ""
+    took = 0
+    if status == NO_ANSWER and trouble:
+        took, trouble = DIALS, f"dial tcp {address}: i/o timeout"
+    if trouble:
+        return HookResult(took, f"Get {quoted(url(get, container, worker.ip))}: {trouble}")
+    return HookResult(10 * MILLISECOND, "")

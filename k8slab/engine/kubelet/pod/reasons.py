@@ -12,7 +12,7 @@ from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.pod.container import APP, EXITED, INIT, LISTS, RUNNING, SIDECAR, WAITING, Container
-from k8slab.engine.kubelet.pod.environment import ConfigError, references
+from k8slab.engine.kubelet.pod.environment import ConfigError, UnknownContainer, references
 from k8slab.engine.kubelet.pod.security_context import NamedUserError, RootError, RootRequestedError
 from k8slab.engine.kubelet.pod.shared_memory_limit import shared_memory_limit
 from k8slab.engine.kubelet.pod.status import SUCCEEDED, closed_gates, has_restart_rule, restarts
@@ -96,6 +96,10 @@ def of_oom_kill(worker: Worker, container: Container) -> Decision:
 
 def of_config_error(worker: Worker, container: Container, error: ConfigError, status: str) -> Decision:
     """Return why a container cannot be configured."""
+    if isinstance(error, UnknownContainer):
+        selectors = (each.valueFrom and each.valueFrom.resourceFieldRef for each in container.spec.env)
+        index = [each and each.containerName for each in selectors].index(error.name)
+        return worker.decide(rules.ENV_CONTAINER_MISSING, container, status=status, variable=index, wanted=error.name)
     missing = error.missing
     for setting, kind, name, key, is_optional in references(container.spec) if missing else ():
         if missing and not is_optional and (kind, name) == missing[:2] and missing.key in ("", key):
@@ -106,12 +110,16 @@ def of_config_error(worker: Worker, container: Container, error: ConfigError, st
 
 def of_mount_error(worker: Worker, error: MountError | ConfigError) -> Decision:
     """Return why a Pod's volumes cannot be mounted."""
+    spec = worker.pod.spec
+    volumes = [each.name for each in (spec.volumes if spec else None) or ()]
+    if isinstance(error, UnknownContainer):
+        index = volumes.index(error.volume)
+        return rules.VOLUME_CONTAINER_MISSING.on(worker.stored, status="FailedMount", volume=index, wanted=error.name)
     if error.missing is None:
         return rules.MOUNT_FAILED.on(worker.stored, status="FailedMount")
-    (kind, name, key, volume), spec = error.missing, worker.pod.spec
-    index = [each.name for each in (spec.volumes if spec else None) or ()].index(volume)
+    kind, name, key, volume = error.missing
     rule = rules.VOLUME_KEY_MISSING if key else rules.VOLUME_SOURCE_MISSING
-    return rule.on(worker.stored, status="FailedMount", volume=index, kind=kind, source=name, key=key)
+    return rule.on(worker.stored, status="FailedMount", volume=volumes.index(volume), kind=kind, source=name, key=key)
 
 
 def of_end(worker: Worker, phase: str) -> Decision:

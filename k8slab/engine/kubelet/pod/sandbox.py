@@ -15,8 +15,9 @@ from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING
 from k8slab.engine.kubelet.processes.confinement import ConfinementError, handler
+from k8slab.engine.kubelet.processes.runc import INIT_KILLED, is_too_small
 from k8slab.engine.kubelet.volumes.mounts import Mounts
-from k8slab.engine.kubelet.volumes.setup import Files, MountError, set_up
+from k8slab.engine.kubelet.volumes.setup import Files, MountError, pod_limit, set_up
 from k8slab.errors import K8sLabError
 
 with lazy_imports(globals()):
@@ -104,6 +105,10 @@ class Sandbox:
             self.failures += 1
             worker.kubelet.supply(worker.pod)
             self._again("FailedMount", str(error), wait, reasons.of_mount_error(worker, error))
+            return
+        if is_too_small(pod_limit(worker.pod, "memory")):
+            text = f"Failed to create pod sandbox: rpc error: code = Unknown desc = {INIT_KILLED}"
+            self._refused(rules.SANDBOX_OUT_OF_MEMORY, text)
             return
         try:
             self.handler = handler(worker.pod, worker.kubelet.client, worker.kubelet.files, worker.kubelet.allocatable)

@@ -8,7 +8,7 @@ from typing import Any
 from k8slab.engine.kubelet.pod.environment import ConfigError
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
-from k8slab.kube.api.resources import BEST_EFFORT, GUARANTEED, qos_class
+from k8slab.kube.api.resources import BEST_EFFORT, GUARANTEED, pod_requests, qos_class
 from k8slab.programs.containers.images import Image
 from k8slab.programs.containers.images.built import account_in
 from k8slab.programs.runtime.distribution import files_of
@@ -107,7 +107,18 @@ def oom_score(pod: core.Pod, container: Any, capacity: int) -> int:
         return 1000
     requests = (container.resources.requests if container.resources is not None else None) or {}
     wanted = quantity.milli(requests["memory"]) // 1000 if "memory" in requests else 0
+    wanted += _spare_memory(pod)
     return min(max(1000 - 1000 * wanted // max(capacity, 1), 3), 999)
+
+
+def _spare_memory(pod: core.Pod) -> int:
+    """Return each container's part of the Pod's own memory request that no container requests."""
+    if pod.spec.resources is None:
+        return 0
+    whole, parts = (pod_requests(pod, overhead=False, pod_level=level).get("memory", 0) for level in (True, False))
+    return (quantity.value(whole) - quantity.value(parts)) // len(
+        (*(pod.spec.initContainers or ()), *pod.spec.containers)
+    )
 
 
 NODE_CRITICAL = 2_000_001_000
@@ -115,19 +126,19 @@ NODE_CRITICAL = 2_000_001_000
 
 
 def capabilities(changes: core.Capabilities | None) -> int:
-    """Return the capability mask: the default capabilities minus `drop`, plus `add`."""
-    mask = USUAL
-    if changes is not None:
-        for name in changes.drop or ():
-            mask &= ~_mask(name)
-        for name in changes.add or ():
-            mask |= _mask(name)
-    return mask
+    """Return the capability mask in containerd's order: `ALL` is added and dropped first, then single capabilities.
+
+    A name that starts with `CAP_` has no effect, because containerd adds that prefix itself.
+    """
+    if changes is None:
+        return USUAL
+    added, dropped = ([name.upper() for name in names or ()] for names in (changes.add, changes.drop))
+    mask = 0 if "ALL" in dropped else EVERYTHING if "ALL" in added else USUAL
+    return (mask | _mask(added)) & ~_mask(dropped)
 
 
-def _mask(name: str) -> int:
-    short = name.upper().removeprefix("CAP_")
-    return EVERYTHING if short == "ALL" else 1 << CAPABILITIES.index(short) if short in CAPABILITIES else 0
+def _mask(names: list[str]) -> int:
+    return sum(1 << bit for bit, name in enumerate(CAPABILITIES) if name in names)
 
 
 def home_of(who: Identity, image: Image, name: str) -> str:

@@ -16,6 +16,8 @@ from k8slab.engine.kubelet.pod.environment import ConfigError
 from k8slab.engine.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.engine.kubelet.pod.status import restarts
 from k8slab.engine.kubelet.processes.confinement import ConfinementError, confinement
+from k8slab.engine.kubelet.processes.runc import StartError as StartError
+from k8slab.engine.kubelet.processes.runc import check_settings
 from k8slab.engine.kubelet.processes.standin import chosen, user
 from k8slab.engine.kubelet.volumes.setup import with_subpaths
 from k8slab.errors import ApiError
@@ -25,7 +27,7 @@ from k8slab.programs.containers.images.store import digest_reference
 from k8slab.programs.runtime.exchange import Answer
 from k8slab.programs.runtime.identity import Identity
 from k8slab.programs.runtime.numbers_text import go_duration, quoted
-from k8slab.programs.runtime.packages import packages_of
+from k8slab.programs.runtime.packages import commands_of, packages_of
 from k8slab.programs.runtime.registry import plugins
 from k8slab.programs.runtime.servers import first_request
 
@@ -68,10 +70,6 @@ class Starting(Worker, Protocol):
 
     def begin_probes(self, container: Container) -> None:
         """Start the probes for a container's new run."""
-
-
-class StartError(Exception):
-    """Raised when the runtime cannot start a container, with the runtime's message."""
 
 
 class Starter:
@@ -321,7 +319,9 @@ class Starter:
         worker = self.worker
         try:
             env = worker.kubelet.launcher.environment(worker, container.spec)
-            spec = with_subpaths(container.spec, env)
+            spec = with_subpaths(
+                container.spec, worker.kubelet.launcher.references(worker.pod, container.spec, image, env)
+            )
             if spec.volumeMounts and (len(spec.volumeMounts) > 1 or spec.volumeMounts[0].subPath):
                 subpaths.prepare(worker, spec, packages_of(spec.image or "", image.packages))
             container.identity = runs_as(worker, container.spec, image)
@@ -355,6 +355,7 @@ class Starter:
         identity = worker.kubelet.container_id()
         obstacle = worker.release(container.name) if container.trouble else None
         try:
+            check_settings(worker, with_subpaths(container.spec, env), _links_run(container, image))
             process = worker.kubelet.launcher.process(worker, container, image, env)
         except StartError as error:
             container.begin(None, identity, canonical, digest_reference(canonical, image), now)
@@ -429,6 +430,13 @@ def runs_as(worker: Worker, spec: Any, image: Image) -> Identity:
     who = identity(worker.pod, spec, user(image, worker.pod, spec), image)
     score = oom_score(worker.pod, spec, worker.kubelet.memory_capacity)
     return who._replace(oom_score=score, machine=machine_of(worker.kubelet))
+
+
+def _links_run(container: Container, image: Image) -> bool:
+    """Return whether an image is known to have /var/run as a link to /run, as Alpine and Debian do."""
+    if image.program.stand_in or image.any_command:
+        return False
+    return not {"apk", "apt-get"}.isdisjoint(commands_of(packages_of(container.spec.image or "", image.packages)))
 
 
 def _of_start(worker: Worker, container: Container, obstacle: Decision | None) -> Decision:

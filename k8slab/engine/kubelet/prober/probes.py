@@ -50,6 +50,14 @@ PROBE_CANNOT_RUN = Rule(
     until=N_("the image has that program, or you re-create the Pod with another probe"),
     is_stuck=True,
 )
+PROBE_PORT_UNKNOWN = Rule(
+    "kubelet/probe-port-unknown",
+    N_("the container has no port with the name {target}, so the probe has no result"),
+    {"target": Field(rules.PROBE + ".{handler}.port")},
+    sentence=PROBE_CANNOT_RUN.sentence,
+    until=N_("you re-create the Pod with a port number, or with the name of one of the container's ports"),
+    is_stuck=True,
+)
 FAILING_STATUS = Rule(
     "kubelet/failing-status",
     N_(
@@ -217,7 +225,9 @@ class Probe:
         worker, what, limit = self.worker, _FAILING[self.kind], self.spec.failureThreshold or 3
         # A container that is not ready is probed for as long as it runs.
         is_endless = outcome.unknown or (self.kind == READINESS and not self.result)
-        rule = PROBE_CANNOT_RUN if outcome.unknown else _RULES[outcome.failure][is_endless]
+        rule = _RULES[outcome.failure][is_endless]
+        if outcome.unknown:
+            rule = PROBE_CANNOT_RUN if self.spec.exec is not None else PROBE_PORT_UNKNOWN
         first_period = self.container.started_at + (self.spec.initialDelaySeconds or 0) * SECOND + self.period
         if rule is UNREADY_REFUSED and now < first_period:
             rule = PROBE_TOO_EARLY

@@ -8,6 +8,7 @@ from typing import Any, Literal, NamedTuple
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.pod.container import Container
+from k8slab.engine.kubelet.pod.environment import expand
 from k8slab.engine.kubelet.pod.etc_files import NODE_SERVER
 from k8slab.engine.kubelet.processes.listeners import hears
 from k8slab.kube.api import core_v1 as core
@@ -73,6 +74,9 @@ def _listener(host: str | None, port: int, own: Container, worker: Any, now: int
 
 def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Container | None) -> Outcome:
     """Run a probe of the container ``own`` at ``now``. ``asks`` is the target container from `asked`."""
+    action = spec.httpGet or spec.tcpSocket
+    if action is not None and not port_number(own.spec, action.port):
+        return Outcome(False, f'port "{action.port}" not found', unknown=True)
     if spec.httpGet is not None:
         return _http(spec, own, worker, now, asks)
     if spec.tcpSocket is not None:
@@ -180,7 +184,9 @@ def _grpc(spec: core.Probe, container: Container, ip: str, now: int) -> Outcome:
 
 
 def _exec(spec: core.Probe, container: Container, now: int) -> Outcome:
-    argv = list(spec.exec.command or ())
+    # The prober knows only the values that are written in `env`, so a variable with `valueFrom` is empty.
+    written = {each.name: each.value or "" for each in container.spec.env or ()}
+    argv = [expand(word, written) for word in spec.exec.command or ()]
     is_missing = lacks_command(container.image, container.process, argv, container.process.files_at(now))
     code, output, took = (NO_COMMAND, "", 0) if is_missing else container.process.execute(argv, now)
     if code and not is_missing and _awaits(container.process, argv, now):

@@ -1,6 +1,7 @@
 """CPU allocation on a node: limits as CFS quota, requests as shares.
 
-A container is throttled at its limit. Under contention, CPU is divided in proportion to shares: 1024 per requested
+A container is throttled at its limit, and a Pod's containers together at the Pod's own limit.
+Under contention, CPU is divided in proportion to shares: 1024 per requested
 core, and 2 without a request (MilliCPUToShares in cm/helpers_linux.go).
 """
 
@@ -18,7 +19,8 @@ with lazy_imports(globals()):
     from k8slab.engine.kubelet.processes.cpu_quota import idle_time
 
 if TYPE_CHECKING:
-    from k8slab.engine.kubelet.interfaces import Host
+    from k8slab.engine.kubelet.interfaces import Host, Worker
+    from k8slab.kube.api import core_v1 as core
 
 SYSTEM_CPU = 45
 """Millicores that kubelet, runtime and operating system use."""
@@ -76,15 +78,42 @@ def processors(kubelet: Host, now: int, loads: Mapping[str, float]) -> dict[str,
         now: lab time.
         loads: the incoming requests per second, by container ID.
     """
-    running = [c for w in kubelet.workers.values() for c in w.containers if c.state == RUNNING and c.started_at <= now]
-    wanted = [wish(c, now, loads.get(c.id, 0.0)) for c in running]
-    limits = [limit_of(c) for c in running]
-    wants = [
-        Want(min(most, limit) if limit else most, shares_of(c))
-        for c, most, limit in zip(running, wanted, limits, strict=True)
-    ]
+    workers = kubelet.workers.values()
+    running = [(w, c) for w in workers for c in w.containers if c.state == RUNNING and c.started_at <= now]
+    wanted = [wish(c, now, loads.get(c.id, 0.0)) for _, c in running]
+    wants = within_limits(running, wanted)
     got = shared(wants, quantity.milli(kubelet.node.cpu) - SYSTEM_CPU)
-    return {c.id: Got(got[i], wanted[i], limits[i]) for i, c in enumerate(running)}
+    found = {}
+    for index, (_, container) in enumerate(running):
+        # A container that shares its Pod's limit is throttled at its part of that limit.
+        allowed = wants[index].millicores
+        found[container.id] = Got(
+            got[index], wanted[index], allowed if allowed < wanted[index] else limit_of(container)
+        )
+    return found
+
+
+def within_limits(running: Sequence[tuple[Worker, Container]], demands: Sequence[int]) -> list[Want]:
+    """Return the CPU demand of each container, cut to its own limit and to its part of its Pod's limit."""
+    wants = []
+    pods: dict[str, list[int]] = {}
+    for (worker, container), demand in zip(running, demands, strict=True):
+        if container.pod_resources is not None:
+            pods.setdefault(worker.uid, []).append(len(wants))
+        wants.append(Want(min(demand, limit_of(container) or demand), shares_of(container)))
+    for members in pods.values():
+        own = _within_pod([wants[index] for index in members], running[members[0]][1].pod_resources)
+        for index, want in zip(members, own, strict=True):
+            wants[index] = want
+    return wants
+
+
+def _within_pod(wants: list[Want], resources: core.ResourceRequirements | None) -> list[Want]:
+    """Divide a Pod's own CPU limit among its containers, and the shares that only the Pod's own request gives."""
+    limit = quantity.milli(((resources and resources.limits) or {}).get("cpu") or 0)
+    allowed = shared(wants, limit) if limit else [want.millicores for want in wants]
+    spare = max(0, _shares(resources) - sum(want.shares for want in wants)) // len(wants)
+    return [Want(millicores, want.shares + spare) for millicores, want in zip(allowed, wants, strict=True)]
 
 
 def wish(container: Any, now: int, load: float) -> int:
@@ -116,7 +145,10 @@ def service_time(container: Any) -> int:
 
 def shares_of(container: Container) -> int:
     """Return a container's CPU shares."""
-    resources = container.actual
+    return _shares(container.actual)
+
+
+def _shares(resources: core.ResourceRequirements | None) -> int:
     requests = (resources.requests if resources else None) or {}
     return max(LEAST_SHARES, quantity.milli(requests.get("cpu") or 0) * SHARES_PER_CORE // 1000)
 

@@ -9,8 +9,8 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.pod import termination_message
 from k8slab.engine.kubelet.pod.environment import expand
-from k8slab.engine.kubelet.pod.starting import StartError
 from k8slab.engine.kubelet.processes.ports import clash
+from k8slab.engine.kubelet.processes.runc import RUNC, StartError, not_a_directory
 from k8slab.engine.kubelet.volumes.setup import Files, mount_points, mounted
 from k8slab.engine.kubelet.volumes.sharing import shares
 from k8slab.kube.api import core_v1 as core
@@ -44,23 +44,19 @@ IN_BIN = frozenset(("sh", "/bin/sh", "sleep", "/bin/sleep", "cat", "echo", "ls")
 """Common busybox container commands, which are in /bin."""
 NOTHING = Program(ready_after=0, ports=(), memory="1Mi", cpu=0, runs_for="1ms", exit_code=255)
 """The program of a container whose command the kernel refuses to execute."""
-RUNC = (
-    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
-    "unable to start container process: error during container init: "
-)
 # i18n: engine
 SKIPPED_SCRIPT = "this container's script does not run, because it needs a file or program of the real image"
 
 
-def command_line(spec: core.Container, image: Image, env: dict[str, str]) -> list[str]:
-    """Return the command line from the container's command and args, or from the image's defaults."""
-    if spec.command:
-        words = [*spec.command, *(spec.args or ())]
-    elif spec.args is not None:
-        words = [*image.entrypoint, *spec.args]
-    else:
+def command_line(spec: core.Container, image: Image, references: dict[str, str]) -> list[str]:
+    """Return the command line from the container's command and args, or from the image's defaults.
+
+    `references` has the variables that `$(NAME)` can refer to.
+    """
+    if not spec.command and spec.args is None:
         return [*image.entrypoint, *image.cmd]
-    return [expand(word, env) for word in words]
+    words = [expand(word, references) for word in (*(spec.command or ()), *(spec.args or ()))]
+    return words if spec.command else [*image.entrypoint, *words]
 
 
 def likely_start(spec: core.Container, image: Image, program: Program, files: Files) -> tuple[core.Container, Program]:
@@ -112,12 +108,14 @@ def make_process(
     pod: core.Pod | None = None,
     publish: Any = None,
     taken: frozenset[int] = frozenset(),
+    references: dict[str, str] | None = None,
 ) -> Process:
     """Start a container's process. Raises StartError where its command cannot be executed."""
     named = image.packages or (STAND_IN if image.program.stand_in else ())
     packages = () if image.any_command else packages_of(spec.image or "", named)
     packages = image.packages if image.built and packages else packages  # Its name says nothing about its contents.
-    argv = passed_on(spec, image, command_line(spec, image, env), commands_of(packages), env)
+    words = command_line(spec, image, env if references is None else references)
+    argv = passed_on(spec, image, words, commands_of(packages), env)
     files = mounted(spec, volumes)
     ports = tuple(port.containerPort for port in spec.ports or ())
     common: dict[str, Any] = {"env": env, "files": files, "declared": ports, "ask": ask, "clock": clock}
@@ -211,12 +209,7 @@ def _check_mounts(mounts: tuple[Mount, ...], image: Image, pod: core.Pod, spec: 
         if any(other.holds(mount.path) and other is not mount for other in mounts):
             continue
         if mount.path in own if mount.whole else any(path.startswith(mount.path + "/") for path in own):
-            source = f"/var/lib/kubelet/pods/{pod.metadata.uid}/volume{'-subpath' * bool(asked.subPath)}s/{asked.name}"
-            raise StartError(
-                f'{RUNC}error mounting "{source}" to rootfs at "{mount.path}": mount src={source}, dst={mount.path}, '
-                "flags=0x5000: not a directory: Are you trying to mount a directory onto a file (or vice-versa)? "
-                "Check if the specified host path exists and is the expected type"
-            )
+            raise not_a_directory(pod, asked)
 
 
 def _check_path(command: str, env: dict[str, str], mounts: tuple[Mount, ...], files: Files, busybox: bool) -> None:

@@ -10,7 +10,7 @@ from typing import Any, Protocol
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.interfaces import Host, Worker
 from k8slab.engine.kubelet.pod.container import EPHEMERAL, Container
-from k8slab.engine.kubelet.pod.environment import Lookup, environment, from_manifest
+from k8slab.engine.kubelet.pod.environment import Lookup, environment, expandable, from_manifest
 from k8slab.engine.kubelet.pod.service_variables import from_services
 from k8slab.engine.kubelet.processes.cri import command_line, likely_start, make_process
 from k8slab.engine.kubelet.processes.ports import taken_ports
@@ -129,6 +129,11 @@ class Launcher:
         lookup = lookup or Lookup(self.kubelet.caches, pod.metadata.namespace)
         return environment(pod, spec, lookup, sandbox.facts(), services, own, sandbox.volumes)
 
+    def references(self, pod: core.Pod, spec: core.Container, image: Image, env: dict[str, str]) -> dict[str, str]:
+        """Return the variables of a container's environment that `$(NAME)` can refer to."""
+        lookup = Lookup(self.kubelet.caches, pod.metadata.namespace)
+        return expandable(spec, env, lookup, variables(image, spec.image or ""))
+
     def image_of(self, pod: core.Pod, spec: core.Container, image_id: str = "") -> Image | None:
         """Return the image model that runs in a container, or None if the image is not on the node."""
         image = self.kubelet.images.started_from(spec.image or "", image_id)
@@ -207,7 +212,8 @@ class Launcher:
         executable = (spec.command or image.entrypoint or ("",))[0]
         is_control_plane = worker.static or executable.endswith("kube-scheduler")
         is_component = is_control_plane or executable.endswith("cluster-autoscaler")
-        words = command_line(spec, image, env) if program.client or is_component else []
+        references = self.references(worker.pod, spec, image, env)
+        words = command_line(spec, image, references) if program.client or is_component else []
         if program.client:
             files = mounted(spec, worker.sandbox.volumes)
             program = worked(program, kubelet.client, worker.pod, container, words, env, files, kubelet.addon_began)
@@ -230,6 +236,7 @@ class Launcher:
             worker.pod,
             worker.wrote,
             taken,
+            references,
         )
         worker.sandbox.mounts.show_disks(container, process)
         process.settings = settings

@@ -52,8 +52,9 @@ def configuration(
         for source in _sources(worker.pod, mount)
         if source.secret and (name := source.secret.name)
     ]
+    references = worker.kubelet.launcher.references(worker.pod, spec, image, env)
     return Configuration(
-        _rows(command_line(spec, image, env) if spec.command or spec.args or image.built else ()),
+        _rows(command_line(spec, image, references) if spec.command or spec.args or image.built else ()),
         _rows([f"{name}={env[name]}" for name in dict.fromkeys(names) if name in env]),
         _rows(secrets),
         _files(worker, spec, process, None),

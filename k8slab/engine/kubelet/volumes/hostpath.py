@@ -68,12 +68,13 @@ class HostPaths:
             **dict.fromkeys(CHARACTERS, "char"),
         }
 
-    def mount(self, volume: core.Volume, is_file: Callable[[str], bool]) -> str:
+    def mount(self, volume: core.Volume, is_file: Callable[[str], bool], has_files: Callable[[str], bool]) -> str:
         """Check or create a hostPath, and return its path. Raises MountError if its type does not match.
 
         Args:
             volume: the hostPath volume.
             is_file: returns whether the node has a file at a path.
+            has_files: returns whether the node has anything in a directory.
         """
         path, type_ = self.clean(volume.hostPath.path), volume.hostPath.type or ""
         kind = self.kinds.get(path) or ("file" if is_file(path) else None)
@@ -81,6 +82,9 @@ class HostPaths:
             kind = self.kinds[path] = WORDS[type_][0]
         if type_ in ("DirectoryOrCreate", "FileOrCreate"):
             wanted = "directory" if type_ == "DirectoryOrCreate" else "file"
+            if kind is None and wanted == "file" and not self._has_parent(path, has_files):
+                reason = f"open {path}: no such file or directory"
+                raise MountError(f'MountVolume.SetUp failed for volume "{volume.name}" : {reason}')
             if kind is None:
                 self.kinds[path] = wanted
             elif kind != wanted:
@@ -90,6 +94,11 @@ class HostPaths:
         elif kind is None:
             self.kinds[path] = "directory"  # The runtime creates a missing path as a directory.
         return path
+
+    def _has_parent(self, path: str, has_files: Callable[[str], bool]) -> bool:
+        parent = path.rpartition("/")[0]
+        is_known = any(f"{each}/".startswith(parent + "/") for each in self.kinds)
+        return is_known or path.startswith(FURNISHED) or has_files(parent)
 
     @staticmethod
     def clean(path: str) -> str:

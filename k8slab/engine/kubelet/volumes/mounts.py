@@ -11,7 +11,7 @@ from k8slab.engine.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, u
 from k8slab.engine.kubelet.volumes.flushing import Flusher
 from k8slab.engine.kubelet.volumes.hostpath import HostPaths
 from k8slab.engine.kubelet.volumes.paths import mount_path, sub_path
-from k8slab.engine.kubelet.volumes.setup import ITSELF, Files, inside_of, mounted, written_back
+from k8slab.engine.kubelet.volumes.setup import ITSELF, Files, MountError, inside_of, is_used, mounted, written_back
 from k8slab.engine.kubelet.volumes.writes import deliver
 from k8slab.errors import ApiError
 from k8slab.kube.api import core_v1 as core
@@ -109,8 +109,14 @@ class Mounts:
         """Mount the volumes and load their files. Raises MountError if a hostPath's type does not match."""
         worker = self.worker
         self.drop()
-        for volume in worker.pod.spec.volumes or ():
-            place = self._place(volume)
+        # A file comes last, because another of the Pod's volumes may create its directory.
+        for volume in sorted(worker.pod.spec.volumes or (), key=_creates_file):
+            try:
+                place = self._place(volume)
+            except MountError:
+                if is_used(worker.pod, volume):
+                    raise
+                continue
             if place is not None:
                 storage, key = place
                 for other in list(storage.users.get(key, {}).values()):
@@ -168,6 +174,8 @@ class Mounts:
         key = self.places[mount.name][1]
         if self._is_bare(mount.name):
             point = point._replace(mode=0o755, gid=0)
+        elif mount.name in self.disks:  # Only root and the fsGroup may write to a new file system.
+            point = point._replace(mode=0o2775 if point.gid else 0o755)
         if not key.startswith(ROOT):
             return point._replace(storage=key)
         mode = 0o1777 if key in OPEN - {"/dev"} else point.mode
@@ -258,6 +266,9 @@ class Mounts:
     def _is_file(self, path: str) -> bool:
         return path in self.worker.kubelet.files or path in self._credentials(path + "/")
 
+    def _has_files(self, directory: str) -> bool:
+        return any(path.startswith(directory + "/") for path in self.worker.kubelet.files.everything())
+
     def _keep(self, storage: Storage, key: str, changed: dict[str, str | None]) -> None:
         files = self.worker.kubelet.files
         if key != ROOT:
@@ -287,7 +298,7 @@ class Mounts:
         """Return the storage and key of a volume, or None if the volume is deleted with the Pod."""
         kubelet = self.worker.kubelet
         if volume.hostPath is not None:
-            return kubelet.directories, kubelet.host.mount(volume, self._is_file)
+            return kubelet.directories, kubelet.host.mount(volume, self._is_file, self._has_files)
         if volume.nfs is not None:
             return kubelet.storage, f"nfs:{volume.nfs.server}:{volume.nfs.path}"
         persistent = self._persistent(volume)
@@ -300,7 +311,7 @@ class Mounts:
         is_everywhere = PROVISIONED_BY in (persistent.metadata.annotations or {}) and not spec.nodeAffinity
         if spec.hostPath is not None and not is_everywhere:
             path = core.Volume(name=volume.name, hostPath=spec.hostPath)
-            return kubelet.directories, kubelet.host.mount(path, self._is_file)
+            return kubelet.directories, kubelet.host.mount(path, self._is_file, self._has_files)
         if spec.local is not None:
             folder = self.bound[persistent.metadata.name] = HostPaths.clean(spec.local.path)
             return kubelet.directories, folder
@@ -324,6 +335,10 @@ class Mounts:
             return client.get("persistentvolumes", claim.spec.volumeName) if claim.spec.volumeName else None
         except ApiError:
             return None
+
+
+def _creates_file(volume: core.Volume) -> bool:
+    return volume.hostPath is not None and volume.hostPath.type == "FileOrCreate"
 
 
 def _with_group(files: Files, group: int, is_lazy: bool) -> Files:

@@ -11,6 +11,7 @@ from k8slab.engine.kubelet.pod.environment import (
     ConfigError,
     Lookup,
     Missing,
+    UnknownContainer,
     expand,
     field_value,
     resource_value,
@@ -55,10 +56,19 @@ def set_up(
     """
     found: dict[str, Files] = {}
     for volume in pod.spec.volumes or ():
-        files = _files(pod, volume, lookup, facts, (before or {}).get(volume.name) or {})
-        if files is not None:
-            found[volume.name] = files
+        try:
+            found[volume.name] = _files(pod, volume, lookup, facts, (before or {}).get(volume.name) or {})
+        except (MountError, ConfigError):
+            if is_used(pod, volume):
+                raise
     return found
+
+
+def is_used(pod: core.Pod, volume: core.Volume) -> bool:
+    """Return whether a container mounts a volume or uses it as a device. The kubelet ignores all other volumes."""
+    containers = (*(pod.spec.initContainers or ()), *pod.spec.containers, *(pod.spec.ephemeralContainers or ()))
+    uses = (use for each in containers for use in (*(each.volumeMounts or ()), *(each.volumeDevices or ())))
+    return any(use.name == volume.name for use in uses)
 
 
 def is_followed(volume: core.Volume) -> bool:
@@ -80,7 +90,7 @@ def sources(pod: core.Pod) -> Iterator[tuple[str, str, Any]]:
                 yield "secrets", source.secret.name, source.secret
 
 
-def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, str], before: Files) -> Files | None:
+def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, str], before: Files) -> Files:
     name, group = volume.name, _group(pod)
     if volume.configMap is not None:
         config = volume.configMap
@@ -92,14 +102,28 @@ def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, 
         return with_modes(files, secret.items, secret.defaultMode, group)
     if volume.downwardAPI is not None:
         items = volume.downwardAPI.items
-        return with_modes(_downward(pod, items, facts), items, volume.downwardAPI.defaultMode, group)
+        return with_modes(_downward(pod, name, items, facts), items, volume.downwardAPI.defaultMode, group)
     if volume.projected is not None:
         return _projected(pod, volume, lookup, facts, before)
+    if volume.emptyDir is not None:
+        _check_medium(pod, name, volume.emptyDir.medium or "")
     if volume.persistentVolumeClaim is not None:
         _claim(volume, lookup)
     if name := claim_name(pod, volume):
         _check_volume_mode(pod, volume, lookup.get("persistentvolumeclaims", name))
     return {}
+
+
+def _check_medium(pod: core.Pod, volume: str, medium: str) -> None:
+    """Raise MountError if the kubelet cannot create an emptyDir on a medium. The API server accepts any name."""
+    if medium in ("", "Memory"):
+        return
+    reason = f'unknown storage medium "{medium}"'
+    if medium.partition("-")[0] == "HugePages":
+        if any(name.startswith("hugepages-") for name in pod_limits(pod)):
+            return
+        reason = f"medium {medium}: hugePages storage requested, but there is no resource request for huge pages"
+    raise MountError(f'MountVolume.SetUp failed for volume "{volume}" : {reason}')
 
 
 def _check_volume_mode(pod: core.Pod, volume: core.Volume, claim: core.PersistentVolumeClaim | None) -> None:
@@ -154,13 +178,16 @@ def _keys(volume: str, resource: str, kind: str, name: str, items: Any, optional
     return files
 
 
-def _downward(pod: core.Pod, items: Any, facts: dict[str, str]) -> Files:
+def _downward(pod: core.Pod, volume: str, items: Any, facts: dict[str, str]) -> Files:
     files: Files = {}
     for item in items or ():
         if item.fieldRef is not None:
             files[item.path] = field_value(pod, item.fieldRef.fieldPath, facts)
         elif item.resourceFieldRef is not None:
-            files[item.path] = resource_value(pod, pod.spec.containers[0], item.resourceFieldRef, facts)
+            try:
+                files[item.path] = resource_value(pod, pod.spec.containers[0], item.resourceFieldRef, facts)
+            except UnknownContainer as error:
+                raise UnknownContainer(error.name, volume) from None
     return files
 
 
@@ -174,7 +201,7 @@ def _projected(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[s
         elif source.secret is not None:
             found = _keys(volume.name, "secrets", "secret", part.name, part.items, part.optional, lookup)
         elif source.downwardAPI is not None:
-            found = _downward(pod, part.items, facts)
+            found = _downward(pod, volume.name, part.items, facts)
         elif wanted := source.serviceAccountToken:
             # Test only for the path, because inspecting a token's content would trigger its signing.
             found = {wanted.path: before[wanted.path] if wanted.path in before else _token(pod, volume, wanted, lookup)}
@@ -280,13 +307,20 @@ def _mount_point(pod: core.Pod, volume: core.Volume | None, mount: core.VolumeMo
 def _room_in_memory(pod: core.Pod, volume: core.EmptyDirVolumeSource | None) -> int:
     """Return a memory-backed emptyDir's size: the smaller of its limit and the Pod's, or 0 for neither.
 
-    Follows calculateEmptyDirMemorySize (pkg/volume/emptydir). A Pod has a limit if all its containers do.
+    Follows calculateEmptyDirMemorySize (pkg/volume/emptydir).
     """
-    found = [quantity.value(volume.sizeLimit)] if volume is not None and volume.sizeLimit else []
-    containers = (*(pod.spec.initContainers or ()), *pod.spec.containers)
-    if all("memory" in ((each.resources and each.resources.limits) or {}) for each in containers):
-        found.append(quantity.value(pod_limits(pod)["memory"]))
-    return min(found, default=0)
+    limits = (volume and volume.sizeLimit, pod_limit(pod, "memory"))
+    return min((quantity.value(each) for each in limits if each), default=0)
+
+
+def pod_limit(pod: core.Pod, resource: str) -> quantity.Quantity | None:
+    """Return the limit of a Pod's cgroup. It has one if the Pod itself or each of its containers sets one."""
+
+    def has_limit(owner: core.PodSpec | core.Container) -> bool:
+        return resource in ((owner.resources and owner.resources.limits) or {})
+
+    is_limited = has_limit(pod.spec) or all(map(has_limit, (*(pod.spec.initContainers or ()), *pod.spec.containers)))
+    return pod_limits(pod)[resource] if is_limited else None
 
 
 def mounted(container: core.Container, volumes: dict[str, Files]) -> Files:

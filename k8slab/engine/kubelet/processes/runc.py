@@ -1,0 +1,94 @@
+"""The settings of a container that runc refuses before it runs the command, and its error messages."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8slab.engine.kubelet.volumes.paths import innermost, mount_path, name_in_volume
+from k8slab.engine.kubelet.volumes.setup import mount_points
+from k8slab.kube.api import quantity
+from k8slab.programs.runtime.mounts import is_within
+
+if TYPE_CHECKING:
+    from k8slab.engine.kubelet.interfaces import Worker
+    from k8slab.kube.api import core_v1 as core
+    from k8slab.programs.runtime.mounts import Mount
+
+_CREATE = (
+    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
+)
+RUNC = f"{_CREATE}unable to start container process: error during container init: "
+INIT_KILLED = f"{_CREATE}unable to start container process: container init was OOM-killed (memory limit too low?)"
+INIT_MEMORY = 2**20
+"""A memory limit of this many bytes or fewer is too small for runc's own init process."""
+
+
+class StartError(Exception):
+    """Raised when the runtime cannot start a container, with the runtime's message."""
+
+
+def is_too_small(limit: quantity.Quantity | None) -> bool:
+    """Return whether a memory limit lets no process start. A limit of 0 means none."""
+    return 0 < quantity.value(limit or 0) <= INIT_MEMORY
+
+
+def check_settings(worker: Worker, spec: core.Container, links_run: bool) -> None:
+    """Raise StartError if runc cannot create a container. `links_run` says whether its /var/run is a link to /run."""
+    if spec.workingDir and not spec.workingDir.startswith("/"):
+        raise StartError(f"{_CREATE}Cwd must be an absolute path")
+    if spec.resources is not None and is_too_small((spec.resources.limits or {}).get("memory")):
+        raise StartError(INIT_KILLED)
+    for mount in spec.volumeMounts or ():
+        if not mount_path(mount):
+            raise _mount_error(worker.pod, mount, "mountpoint is on the top of rootfs")
+        target = mount_path(mount)
+        if links_run and target.startswith("/var/run/") and innermost(spec, target.rpartition("/")[0]) is None:
+            target = target.removeprefix("/var")
+        if (outer := innermost(spec, target.rpartition("/")[0])) is not None:
+            _check_nested_mount(worker, spec, mount, outer, target)
+
+
+def _check_nested_mount(
+    worker: Worker, spec: core.Container, mount: core.VolumeMount, outer: core.VolumeMount, target: str
+) -> None:
+    """Raise StartError if the volume of `outer` cannot have the mount point `target` for another mount."""
+    storage = worker.sandbox.mounts
+    volumes = storage.current()
+    points: dict[str, Mount] = {
+        each.path: each for each in storage.backed(spec, mount_points(worker.pod, spec, volumes))
+    }
+    around = points.get(mount_path(outer))
+    # The lab does not know all files of a node, so it assumes that a hostPath has the mount point.
+    if around is None or not around.read_only or around.source:
+        return
+    if around.written and target == mount_path(mount):
+        # The kubelet creates the mount points in a ConfigMap's or Secret's volume, but always as directories.
+        if not points[target].whole:
+            raise not_a_directory(worker.pod, mount)
+        return
+    name = name_in_volume(outer, target) or ""
+    if not any(is_within(each, name) for each in volumes.get(outer.name or "", {})):
+        first = target.removeprefix(around.path).split("/")[1]
+        reason = f"mkdirat {around.path}/{first}: read-only file system"
+        raise _mount_error(worker.pod, mount, f"create mountpoint for {mount_path(mount)} mount: {reason}")
+
+
+def not_a_directory(pod: core.Pod, mount: core.VolumeMount) -> StartError:
+    """Return the error for a directory that is mounted onto a file, or a file onto a directory."""
+    return _mount_error(
+        pod,
+        mount,
+        f"mount src={_source(pod, mount)}, dst={mount_path(mount)}, flags=0x5000: not a directory: Are you trying to "
+        "mount a directory onto a file (or vice-versa)? Check if the specified host path exists and is the expected "
+        "type",
+    )
+
+
+def _mount_error(pod: core.Pod, mount: core.VolumeMount, reason: str) -> StartError:
+    return StartError(
+        f'{RUNC}error mounting "{_source(pod, mount)}" to rootfs at "{mount_path(mount) or "/"}": {reason}'
+    )
+
+
+def _source(pod: core.Pod, mount: core.VolumeMount) -> str:
+    return f"/var/lib/kubelet/pods/{pod.metadata.uid}/volume{'-subpath' * bool(mount.subPath)}s/{mount.name}"
