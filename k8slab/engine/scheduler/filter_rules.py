@@ -29,7 +29,7 @@ from k8slab.engine.scheduler.rejections import format_amount
 from k8slab.engine.scheduler.rules import AWAITS_DEVICE_CLAIM, REQUIRED_NODES
 from k8slab.kube.api.resources import amounts
 from k8slab.kube.api.taints import untolerated
-from k8slab.kube.api.volumes import claim_names
+from k8slab.kube.api.volumes import claim_name, claim_names, ownership_error
 
 if TYPE_CHECKING:
     from k8slab.engine.scheduler.cycle import Cycle
@@ -145,6 +145,11 @@ NO_CLAIM = Rule(
     "scheduler/no-claim",
     N_("the Pod needs the PersistentVolumeClaim {claim}, which does not exist"),
     {"volumes": Field("spec.volumes")},
+)
+FOREIGN_CLAIM = Rule(
+    "scheduler/foreign-claim",
+    N_("an ephemeral volume of the Pod has the name of {claim}, which was not created for this Pod"),
+    {"volume": Field("spec.volumes[{index}].name")},
 )
 UNBOUND_CLAIM = Rule(
     "scheduler/unbound-claim",
@@ -640,4 +645,7 @@ def _pre_filter(cycle: Cycle, status: Status) -> Decision | None:
             return VOLUME_MISSING.on(pod, claim=claim)
         if claim.metadata.deletionTimestamp is not None:
             return CLAIM_DELETED.on(pod, claim=claim)
+    for index, volume in enumerate(pod.spec.volumes or ()):
+        if (name := claim_name(pod, volume)) and ownership_error(pod, volume, claims[name]):
+            return FOREIGN_CLAIM.on(pod, claim=claims[name], index=index)
     return None

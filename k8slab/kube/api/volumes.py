@@ -25,6 +25,15 @@ def uses_claim(pod: Pod, claim: PersistentVolumeClaim) -> bool:
     return claim.metadata.namespace == pod.metadata.namespace and claim.metadata.name in claim_names(pod)
 
 
+def ownership_error(pod: Pod, volume: Volume, claim: PersistentVolumeClaim) -> str:
+    """Return why a Pod's ephemeral volume may not use the claim that has its name, or "" if it may."""
+    owners = claim.metadata.ownerReferences or ()
+    if volume.ephemeral is None or any(one.controller and one.uid == pod.metadata.uid for one in owners):
+        return ""
+    place = pod.metadata.namespace
+    return f"PVC {place}/{claim.metadata.name} was not created for pod {place}/{pod.metadata.name} (pod is not owner)"
+
+
 def unique_name(volume: PersistentVolume) -> str:
     """Return the volume's name in a Node's volumesInUse and volumesAttached, or "" if it is not a CSI volume.
 

@@ -36,7 +36,7 @@ spec:
   initContainers:
   - name: copy
     image: busybox
-    command: [sh, -c, "echo KEY=$(cat /login/password) > /scratch/env"]
+    command: [sh, -c, "echo \\"KEY='$(cat /login/password)'\\" > /scratch/env"]
     volumeMounts: [{name: login, mountPath: /login}, {name: scratch, mountPath: /scratch}]
   containers:
   - name: app
@@ -51,7 +51,7 @@ spec:
     - {name: NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
     volumeMounts:
     - {name: settings, mountPath: /config}
-    - {name: login, mountPath: /config/page, subPath: password}
+    - {name: login, mountPath: /config/page}
     - {name: settings, mountPath: /fixed, subPath: colour}
     - {name: both, mountPath: /both}
     - {name: scratch, mountPath: /scratch}

@@ -66,6 +66,10 @@
   field: limits.memory
   wrong: {resources: {limits: {memory: 512m}}}
   right: {resources: {limits: {memory: 107374182400m}}}
+- check: liveness_port_name
+  field: livenessProbe.httpGet.port
+  wrong: {ports: [{name: http, containerPort: 80}], livenessProbe: {httpGet: {port: web}}}
+  right: {ports: [{name: http, containerPort: 80}], livenessProbe: {httpGet: {port: http}}}
 - check: shared_port
   field: containers[1].ports
   wrong: {pod: {containers: [{name: a, ports: [{containerPort: 53}]}, {name: b, ports: [{containerPort: 53}]}]}}

@@ -24,6 +24,12 @@ unknown-error:
   says: [code 3, the licence server says no, No rule]
   verified: false
 out-of-memory: {container: {resources: {limits: {memory: 6Mi}}, image: "redis:8.2"}, cause: Deployment/web memory, says: [OOMKilled]}
+memory-in-millibytes: {container: {resources: {limits: {memory: 128m}}}, cause: Deployment/web memory, says: [128Mi]}
+downward-api-container:
+  container: {volumeMounts: [{name: v, mountPath: /facts}]}
+  pod: {volumes: [{name: v, downwardAPI: {items: [{path: cpu, resourceFieldRef: {containerName: wbe, resource: limits.cpu}}]}}]}
+  cause: Deployment/web containerName
+  says: ["`wbe`"]
 read-only-root:
   container: {securityContext: {readOnlyRootFilesystem: true}}
   cause: Deployment/web readOnlyRootFilesystem
@@ -285,6 +291,12 @@ no-provisioner:
   - {kind: PersistentVolumeClaim, name: data, spec: {storageClassName: fast, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
   ask: pvc/data
   cause: StorageClass/fast provisioner
+block-claim-on-directories:
+  objects: [{kind: PersistentVolumeClaim, name: data, spec: {volumeMode: Block, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
+  ask: pvc/data
+  cause: PersistentVolumeClaim/data volumeMode
+  says: [only file systems]
+  verified: false
 claim-in-use:
   effect: PersistentVolume/
   objects: [{kind: PersistentVolumeClaim, name: data, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]

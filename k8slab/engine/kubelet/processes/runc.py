@@ -12,7 +12,6 @@ from k8slab.programs.runtime.mounts import is_within
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
     from k8slab.kube.api import core_v1 as core
-    from k8slab.programs.runtime.mounts import Mount
 
 _CREATE = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
@@ -52,14 +51,12 @@ def _check_nested_mount(
     worker: Worker, spec: core.Container, mount: core.VolumeMount, outer: core.VolumeMount, target: str
 ) -> None:
     """Raise StartError if the volume of `outer` cannot have the mount point `target` for another mount."""
-    storage = worker.sandbox.mounts
-    volumes = storage.current()
-    points: dict[str, Mount] = {
-        each.path: each for each in storage.backed(spec, mount_points(worker.pod, spec, volumes))
-    }
+    volumes = worker.sandbox.mounts.current()
+    points = {each.path: each for each in mount_points(worker.pod, spec, volumes)}
     around = points.get(mount_path(outer))
-    # The lab does not know all files of a node, so it assumes that a hostPath has the mount point.
-    if around is None or not around.read_only or around.source:
+    is_empty_dir = any(each.name == outer.name and each.emptyDir for each in worker.pod.spec.volumes or ())
+    # Other volumes may have files that the lab does not know, so it assumes that they have the mount point.
+    if around is None or not around.read_only or not (around.written or is_empty_dir):
         return
     if around.written and target == mount_path(mount):
         # The kubelet creates the mount points in a ConfigMap's or Secret's volume, but always as directories.

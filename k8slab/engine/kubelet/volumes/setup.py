@@ -23,7 +23,7 @@ from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
 from k8slab.kube.api.authentication_v1 import BoundObjectReference, TokenRequest, TokenRequestSpec
 from k8slab.kube.api.resources import pod_limits
-from k8slab.kube.api.volumes import claim_name
+from k8slab.kube.api.volumes import claim_name, ownership_error
 from k8slab.programs.runtime.filesystem import MARK, Attributes
 from k8slab.programs.runtime.mounts import Mount, is_within
 
@@ -110,7 +110,13 @@ def _files(pod: core.Pod, volume: core.Volume, lookup: Lookup, facts: dict[str, 
     if volume.persistentVolumeClaim is not None:
         _claim(volume, lookup)
     if name := claim_name(pod, volume):
-        _check_volume_mode(pod, volume, lookup.get("persistentvolumeclaims", name))
+        claim = lookup.get("persistentvolumeclaims", name)
+        if claim is not None and (reason := ownership_error(pod, volume, claim)):
+            raise MountError(
+                f"Unable to attach or mount volumes: unmounted volumes=[{volume.name}]: error processing PVC "
+                f"{lookup.namespace}/{name}: {reason}"
+            )
+        _check_volume_mode(pod, volume, claim)
     return {}
 
 

@@ -11,7 +11,7 @@ from k8slab.kube.api.core_v1 import PersistentVolume, PersistentVolumeClaim, Pod
 from k8slab.kube.api.nodeselector import NodeTerm
 from k8slab.kube.api.quantity import value
 from k8slab.kube.api.selector import from_label_selector
-from k8slab.kube.api.volumes import claim_name, claim_names
+from k8slab.kube.api.volumes import claim_name, claim_names, ownership_error
 
 BIND_COMPLETED = "pv.kubernetes.io/bind-completed"
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
@@ -70,6 +70,8 @@ def status_of_claim(cache: Cache, pod: Pod) -> str:
             return f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{claim.spec.volumeName}"'
         if claim.metadata.deletionTimestamp is not None:
             return f'persistentvolumeclaim "{name}" is being deleted'
+        if reason := ownership_error(pod, volume, claim):
+            return reason
     return ""
 
 

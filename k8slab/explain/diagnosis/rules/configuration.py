@@ -17,6 +17,7 @@ from k8slab.explain.analysis.settings import data_of, variables
 from k8slab.explain.analysis.template import Template
 from k8slab.explain.analysis.unknown_causes import only_quoted
 from k8slab.explain.diagnosis.rules.env_files import env_files
+from k8slab.explain.diagnosis.rules.refused_settings import refused
 
 LESSON = "configuration-and-storage"
 _NEW_USER = 1000
@@ -36,7 +37,7 @@ def blocked(template: Template, pod: Any, container: Any, status: Any) -> list[F
                 found += _missing_keys(template, pod, reference, reported)
         elif key.kind == "PersistentVolumeClaim" and key in view.graph.objects:
             found += problems(view.examine(view.graph.objects[key]))
-    if found:
+    if found := found or refused(template, pod, reported):
         return found
     if "runAsNonRoot" in message or "non-root policy" in message:
         return [_root_user(template, pod, container)]

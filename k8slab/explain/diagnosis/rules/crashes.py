@@ -169,7 +169,7 @@ def _command(crash: Crash) -> list[Finding]:
 
 def _start_error(crash: Crash, message: str) -> list[Finding]:
     cause = _("the container runtime cannot start it: {message}").format(message=message[-250:])
-    place = "volumeMounts" if "mount" in message else ""
+    place = "volumeMounts" if "mount" in message else "workingDir" if "Cwd must be" in message else ""
     return crash.problem(place, cause, "pods", describe(crash.pod, "Message:"))
 
 

@@ -51,6 +51,7 @@ if TYPE_CHECKING:
     from k8slab.kube.api.object_types import APIObject
 
 _LESSON = "storage"
+_NO_BLOCK_VOLUMES = re.compile(r"(?i)block volume|only filesystem volumes")
 
 
 def claim(view: Observer, obj: Any) -> list[Finding]:
@@ -86,7 +87,11 @@ def _unbound(view: Observer, obj: APIObject) -> list[Finding]:
     if storage_class.provisioner == "kubernetes.io/no-provisioner" or obj.spec.volumeName:
         mismatches = _closest_volume(view, obj, max_mismatches=2)
         return [_no_static_volume(view, obj, wanted)] if mismatches is None else mismatches
-    return _missing_provisioner(view, obj, storage_class) or _unsupported_access_mode(view, obj)
+    return (
+        _unsupported_volume_mode(view, obj, storage_class)
+        or _missing_provisioner(view, obj, storage_class)
+        or _unsupported_access_mode(view, obj)
+    )
 
 
 def _claim_events(obj: APIObject) -> Evidence:
@@ -149,6 +154,19 @@ def _missing_provisioner(view: Observer, obj: APIObject, storage_class: APIObjec
     cause = cause.format(provisioner=storage_class.provisioner, name=storage_class.metadata.name)
     advice = fix(_("Install that provisioner, or use another StorageClass."))
     return [problem(storage_class, "provisioner", cause, _LESSON, *_other_class(view, obj), advice)]
+
+
+def _unsupported_volume_mode(view: Observer, obj: APIObject, storage_class: APIObject) -> list[Finding]:
+    failures = [one for one in view.warnings(obj, "ProvisioningFailed") if _NO_BLOCK_VOLUMES.search(one)]
+    if obj.spec.volumeMode != "Block" or not failures:
+        return []
+    cause = _("it has `volumeMode: Block`, but the provisioner `{provisioner}` creates only file systems")
+    cause = cause.format(provisioner=storage_class.provisioner)
+    text = _(
+        "Re-create the claim with `volumeMode: Filesystem`, and use it in `volumeMounts` instead of `volumeDevices`. "
+        "For a raw block device, use a StorageClass that creates disks."
+    )
+    return [problem(obj, "spec.volumeMode", cause, _LESSON, _claim_events(obj), fix(text))]
 
 
 def _unsupported_access_mode(view: Observer, obj: APIObject) -> list[Finding]:

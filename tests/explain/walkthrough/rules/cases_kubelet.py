@@ -168,8 +168,20 @@ def volume(name="settings", key="mode"):
     return {"name": "files", "configMap": {"name": name, "items": [{"key": key, "path": "mode"}], "defaultMode": 420}}
 
 
+def mounting(found):
+    return bound(shell(volumeMounts=[{"name": found["name"], "mountPath": "/files"}]), volumes=[found])
+
+
 def with_volume(found):
-    return play(SETTINGS, bound(volumes=[found]), "2s")
+    return play(SETTINGS, mounting(found), "2s")
+
+
+def limit_of(container):
+    return {"resourceFieldRef": {"containerName": container, "resource": "limits.cpu", "divisor": "1"}}
+
+
+def downward(container):
+    return {"name": "files", "downwardAPI": {"items": [{"path": "cpu", **limit_of(container)}], "defaultMode": 420}}
 
 
 def disk(needs_attachment):
@@ -222,7 +234,7 @@ def debugged(name):
 
 IMAGE = one_pod(lambda image: bound({"image": image}), "8s")
 PULL_POLICY = one_pod(lambda policy: bound({"imagePullPolicy": policy}), "2s")
-HOST_PATH = one_pod(lambda kind: bound(volumes=[{"name": "host", "hostPath": {"path": "/missing", "type": kind}}]))
+HOST_PATH = one_pod(lambda kind: mounting({"name": "host", "hostPath": {"path": "/missing", "type": kind}}))
 PROFILE = one_pod(lambda profile: bound(securityContext={"seccompProfile": profile}))
 NON_ROOT = one_pod(lambda value: bound(securityContext={"runAsNonRoot": value}))
 AS_USER = one_pod(lambda uid: bound(securityContext={"runAsNonRoot": True, "runAsUser": uid}))
@@ -242,6 +254,30 @@ STARTS = [
         "needs ConfigMap other, which does not exist.*until ConfigMap other exists",
     ),
     Case(rules.VOLUME_KEY_MISSING, with_volume, "spec.volumes[0]", volume(key="size"), volume(), "the key size"),
+    Case(
+        rules.VOLUME_CONTAINER_MISSING,
+        with_volume,
+        "spec.volumes[0]",
+        downward("other"),
+        downward("app"),
+        "containerName other",
+    ),
+    Case(
+        rules.ENV_CONTAINER_MISSING,
+        one_pod(lambda name: bound(shell(env=[{"name": "CPU", "valueFrom": limit_of(name)}]))),
+        f"{APP}.env[0].valueFrom.resourceFieldRef.containerName",
+        "other",
+        "app",
+        "containerName other, and the Pod has no such container",
+    ),
+    Case(
+        rules.SANDBOX_OUT_OF_MEMORY,
+        one_pod(lambda amount: bound(shell(**limits(memory=amount)))),
+        "",
+        "128m",
+        "128Mi",
+        "memory limit is too small",
+    ),
     Case(rules.MOUNT_FAILED, HOST_PATH, "", "Directory", "DirectoryOrCreate", "FailedMount"),
     Case(rules.NOT_ATTACHED, disk, "", True, False, "volume data was not yet attached"),
     Case(rules.NO_NETWORK, broken_node, "", CNI, "true", "network plugin"),
@@ -552,6 +588,14 @@ PROBES = [
         81,
         80,
         "nothing listens on port 81",
+    ),
+    Case(
+        probes.PROBE_PORT_UNKNOWN,
+        probed("readiness", lambda port: {"httpGet": {"port": port}}),
+        f"{APP}.readinessProbe.httpGet.port",
+        "web",
+        80,
+        "no port with the name web",
     ),
     Case(
         probes.PROBE_CANNOT_RUN,

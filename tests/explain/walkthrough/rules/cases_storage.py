@@ -4,6 +4,7 @@ from k8slab.engine.controllers import ephemeral, expand
 from k8slab.engine.controllers.attachdetach import attachdetach
 from k8slab.engine.controllers.csi import attacher, installer, provisioner, resizer
 from k8slab.engine.controllers.persistentvolume import binder, protection
+from k8slab.engine.scheduler import filter_rules
 from tests.explain.walkthrough.rules.harness import ACTION, Case
 from tests.explain.walkthrough.rules.labs import manager_flags, patched, small, thing
 from tests.explain.walkthrough.situations import fail, pod
@@ -93,6 +94,14 @@ def with_driver(driver):
 
 def with_modes(modes):
     return small(storage_class(), "1s", claim(storage_class="fast", accessModes=modes), "2s")
+
+
+def with_volume_mode(mode):
+    return small(storage_class("docker.io/hostpath"), "1s", claim(storage_class="fast", volumeMode=mode), "2s")
+
+
+def new_with_attributes(name):
+    return small(storage_class(), "1s", claim(storage_class="fast", volumeAttributesClassName=name), "2s")
 
 
 def late_volume(period):
@@ -259,8 +268,8 @@ def stranded_for_long(node):
     return stranded(node, "361s")
 
 
-def with_ephemeral(name, *lines):
-    scratch = user(ephemeral={"volumeClaimTemplate": {"spec": claim()["spec"]}}) if name else pod()
+def with_ephemeral(name, *lines, node="worker-1"):
+    scratch = user(node, ephemeral={"volumeClaimTemplate": {"spec": claim()["spec"]}}) if name else pod()
     if name:
         scratch["spec"]["volumes"][0]["name"] = scratch["spec"]["containers"][0]["volumeMounts"][0]["name"] = name
     return small(*lines, "1s", scratch, "1s")
@@ -410,6 +419,8 @@ CASES = [
         DISK,
         "No provisioner creates.*example.com/disks",
     ),
+    Case(provisioner.NO_BLOCK_VOLUMES, with_volume_mode, "spec.volumeMode", "Block", "Filesystem", "only file systems"),
+    Case(provisioner.NO_ATTRIBUTES, new_with_attributes, ATTRIBUTES, "gold", None, "no VolumeAttributesClass gold"),
     Case(provisioner.UNSUPPORTED, with_modes, "spec.accessModes", MANY, ONCE, "cannot create a volume.*ReadWriteMany"),
     Case(provisioner.NODE_GONE, selecting, "", "nowhere", "worker-1", "back to the scheduler.*nowhere"),
     Case(provisioner.RECLAIMED, deleting_provisioned, POLICY, "Delete", "Retain", "deletes PersistentVolume"),
@@ -538,6 +549,15 @@ CASES = [
         "files",
         None,
         "creates PersistentVolumeClaim app-files",
+        ("pod/app", "spec.volumes[0]", {"name": "files", "emptyDir": {}}),
+    ),
+    Case(
+        filter_rules.FOREIGN_CLAIM,
+        lambda name: with_ephemeral(name, claim(name="app-files"), node=None),
+        "spec.volumes[0].name",
+        "files",
+        "cache",
+        "app-files, which was not created for this Pod",
         ("pod/app", "spec.volumes[0]", {"name": "files", "emptyDir": {}}),
     ),
     Case(

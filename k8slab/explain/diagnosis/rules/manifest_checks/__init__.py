@@ -51,6 +51,7 @@ CHECKS: dict[str, tuple[Callable[..., Iterable[Mistake]], ...]] = {
         addresses.port_variable,
         containers_and_mounts.memory_unit,
         containers_and_mounts.shared_port,
+        containers_and_mounts.liveness_port_name,
         containers_and_mounts.file_without_sub_path,
         containers_and_mounts.unknown_sub_path,
         containers_and_mounts.hidden_program,

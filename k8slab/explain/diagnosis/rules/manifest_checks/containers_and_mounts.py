@@ -53,6 +53,18 @@ def shared_port(spec: ContainerSpec) -> Iterator[Mistake]:
             yield spec.mistake("ports", cause, "pods", advice, signs=("(?i)in use|EADDRINUSE",))
 
 
+def liveness_port_name(spec: ContainerSpec) -> Iterator[Mistake]:
+    """Find a liveness probe with a port name that its container lacks. It has no symptom, because it never fails."""
+    for path in ("livenessProbe.httpGet.port", "livenessProbe.tcpSocket.port"):
+        port = field(spec.container, path)
+        if isinstance(port, str) and all(one.name != port for one in spec.container.ports or ()):
+            cause = _("the `livenessProbe` of `{name}` never runs, because the container has no port named `{port}`")
+            advice = _("Use a port number, or the name of one of the container's `ports`.")
+            yield spec.mistake(
+                path, cause.format(name=spec.container.name, port=port), "kubelet", advice, is_certain=True
+            )
+
+
 def _files(spec: ContainerSpec, mount: Any) -> list[str] | None:
     """Return the files of a ConfigMap's or Secret's volume. None for another volume, or if the object is unknown."""
     volume = next((one for one in spec.template.spec.volumes or () if one.name == mount.name), None)
