@@ -645,7 +645,7 @@ def _pre_filter(cycle: Cycle, status: Status) -> Decision | None:
             return VOLUME_MISSING.on(pod, claim=claim)
         if claim.metadata.deletionTimestamp is not None:
             return CLAIM_DELETED.on(pod, claim=claim)
-    for index, volume in enumerate(pod.spec.volumes or ()):
-        if (name := claim_name(pod, volume)) and ownership_error(pod, volume, claims[name]):
-            return FOREIGN_CLAIM.on(pod, claim=claims[name], index=index)
+    for index, volume in enumerate((pod.spec.volumes if pod.spec else None) or ()):
+        if (named := claims.get(claim_name(pod, volume) or "")) and ownership_error(pod, volume, named):
+            return FOREIGN_CLAIM.on(pod, claim=named, index=index)
     return None

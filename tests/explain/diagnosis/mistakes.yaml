@@ -292,8 +292,11 @@ no-provisioner:
   ask: pvc/data
   cause: StorageClass/fast provisioner
 block-claim-on-directories:
-  objects: [{kind: PersistentVolumeClaim, name: data, spec: {volumeMode: Block, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]
-  ask: pvc/data
+  objects:
+  - {kind: StorageClass, name: late, provisioner: rancher.io/local-path, volumeBindingMode: WaitForFirstConsumer}
+  - {kind: PersistentVolumeClaim, name: data, spec: {storageClassName: late, volumeMode: Block, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+  container: {volumeDevices: [{name: v, devicePath: /dev/raw}]}
+  pod: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}
   cause: PersistentVolumeClaim/data volumeMode
   says: [only file systems]
   verified: false

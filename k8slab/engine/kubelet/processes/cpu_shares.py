@@ -95,7 +95,7 @@ def processors(kubelet: Host, now: int, loads: Mapping[str, float]) -> dict[str,
 
 def within_limits(running: Sequence[tuple[Worker, Container]], demands: Sequence[int]) -> list[Want]:
     """Return the CPU demand of each container, cut to its own limit and to its part of its Pod's limit."""
-    wants = []
+    wants: list[Want] = []
     pods: dict[str, list[int]] = {}
     for (worker, container), demand in zip(running, demands, strict=True):
         if container.pod_resources is not None:

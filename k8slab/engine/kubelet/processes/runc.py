@@ -12,6 +12,7 @@ from k8slab.programs.runtime.mounts import is_within
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
     from k8slab.kube.api import core_v1 as core
+    from k8slab.kube.api.base import Quantity
 
 _CREATE = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
@@ -26,7 +27,7 @@ class StartError(Exception):
     """Raised when the runtime cannot start a container, with the runtime's message."""
 
 
-def is_too_small(limit: quantity.Quantity | None) -> bool:
+def is_too_small(limit: Quantity | None) -> bool:
     """Return whether a memory limit lets no process start. A limit of 0 means none."""
     return 0 < quantity.value(limit or 0) <= INIT_MEMORY
 
@@ -54,7 +55,8 @@ def _check_nested_mount(
     volumes = worker.sandbox.mounts.current()
     points = {each.path: each for each in mount_points(worker.pod, spec, volumes)}
     around = points.get(mount_path(outer))
-    is_empty_dir = any(each.name == outer.name and each.emptyDir for each in worker.pod.spec.volumes or ())
+    declared = (worker.pod.spec.volumes if worker.pod.spec else None) or ()
+    is_empty_dir = any(each.name == outer.name and each.emptyDir for each in declared)
     # Other volumes may have files that the lab does not know, so it assumes that they have the mount point.
     if around is None or not around.read_only or not (around.written or is_empty_dir):
         return

@@ -22,6 +22,7 @@ from k8slab.errors import ApiError
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api import quantity
 from k8slab.kube.api.authentication_v1 import BoundObjectReference, TokenRequest, TokenRequestSpec
+from k8slab.kube.api.base import Quantity
 from k8slab.kube.api.resources import pod_limits
 from k8slab.kube.api.volumes import claim_name, ownership_error
 from k8slab.programs.runtime.filesystem import MARK, Attributes
@@ -66,7 +67,8 @@ def set_up(
 
 def is_used(pod: core.Pod, volume: core.Volume) -> bool:
     """Return whether a container mounts a volume or uses it as a device. The kubelet ignores all other volumes."""
-    containers = (*(pod.spec.initContainers or ()), *pod.spec.containers, *(pod.spec.ephemeralContainers or ()))
+    spec = pod.spec
+    containers: tuple[Any, ...] = (*(spec.initContainers or ()), *spec.containers, *(spec.ephemeralContainers or ()))
     uses = (use for each in containers for use in (*(each.volumeMounts or ()), *(each.volumeDevices or ())))
     return any(use.name == volume.name for use in uses)
 
@@ -319,7 +321,7 @@ def _room_in_memory(pod: core.Pod, volume: core.EmptyDirVolumeSource | None) -> 
     return min((quantity.value(each) for each in limits if each), default=0)
 
 
-def pod_limit(pod: core.Pod, resource: str) -> quantity.Quantity | None:
+def pod_limit(pod: core.Pod, resource: str) -> Quantity | None:
     """Return the limit of a Pod's cgroup. It has one if the Pod itself or each of its containers sets one."""
 
     def has_limit(owner: core.PodSpec | core.Container) -> bool:

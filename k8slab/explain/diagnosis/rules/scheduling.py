@@ -12,6 +12,7 @@ from k8slab.base.advice.scheduling import fix_text
 from k8slab.base.i18n import _
 from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.engine.scheduler.plugins.dynamic_resources import UNALLOCATED
+from k8slab.engine.scheduler.plugins.volume_matching import SELECTED_NODE
 from k8slab.engine.scheduler.rejections import format_amount
 from k8slab.explain.analysis.commands import choice, describe, fix, guess, kubectl, listing, merge, shown
 from k8slab.explain.analysis.fields import condition, field, matches
@@ -47,7 +48,7 @@ def pending(template: Template, pod: Any) -> list[Finding]:
         return found
     unschedulable = condition(pod, "PodScheduled", "False")
     if not unschedulable:
-        return _ignored(template, pod)
+        return (_awaits_volume(template, pod) and _unusable_volume_claim(template, pod)) or _ignored(template, pod)
     if group := template.view.awaited_node_group(pod):
         cause = _("the cluster autoscaler is adding a node to the node group `{name}` for it").format(name=group)
         return [waiting(pod, cause)]
@@ -99,6 +100,13 @@ def _in_template(template: Template, reference: Reference) -> Reference:
 
 def _volume_claims(pod: Pod) -> list[Reference]:
     return [one for one in named_by(pod) if one.target.kind == "PersistentVolumeClaim"]
+
+
+def _awaits_volume(template: Template, pod: Pod) -> bool:
+    """Check whether the scheduler has selected a node for a Pod's claim. It then waits without setting a condition."""
+    claims = (template.view.graph.objects.get(one.target) for one in _volume_claims(pod))
+    unbound = (one for one in claims if not field(one, "spec.volumeName"))
+    return any(SELECTED_NODE in field(one, "metadata.annotations", ()) for one in unbound)
 
 
 def _unusable_volume_claim(template: Template, pod: Pod) -> list[Finding]:
