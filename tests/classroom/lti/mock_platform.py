@@ -1,6 +1,6 @@
 """A platform's services on loopback, with the answers of Moodle, Canvas or Open edX, and a hub that uses them.
 
-The rules follow each platform's source, as docs/reference/lti.md lists them.
+The rules follow each platform's source, as docs/reference/lti.md and docs/development/lti-protocol.md list them.
 """
 
 import html
