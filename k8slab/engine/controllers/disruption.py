@@ -52,6 +52,13 @@ NO_REPLICAS = Rule(
     writes="PodDisruptionBudget",
     sentence=N_("{actor} expects no Pods for {objects}, and allows no eviction."),
 )
+NO_LIMIT = Rule(
+    "disruption/no-limit",
+    N_("it sets neither minAvailable nor maxUnavailable"),
+    {"least": Field("spec.minAvailable"), "most": Field("spec.maxUnavailable")},
+    writes="PodDisruptionBudget",
+    sentence=N_("{actor} expects no Pods for {objects}, and allows no eviction."),
+)
 UNMANAGED = Rule(
     "disruption/unmanaged",
     N_("{setting} {limit} refers to the replicas of each matching Pod's controller, and no controller owns {pods}"),
@@ -210,7 +217,7 @@ class DisruptionController(Controller):
         if isinstance(spec.minAvailable, int):
             return len(pods), spec.minAvailable
         if spec.minAvailable is None:
-            return len(pods), 0
+            return 0, 0
         expected = self._scale_of(budget, pods)
         return expected, scaled_value(spec.minAvailable, expected, up=True)
 
@@ -320,7 +327,7 @@ class DisruptionController(Controller):
                 allowed != budget.status.disruptionsAllowed
                 or budget.status.observedGeneration != status.observedGeneration
             )
-            rule = ALLOWS if expected else NO_REPLICAS if has_pods else COVERS_NOTHING
+            rule = ALLOWS if expected else _why_none_expected(budget, has_pods)
             numbers = {"allowed": allowed, "healthy": healthy, "desired": desired, "setting": _setting(budget)}
             note = f"{healthy} of {expected} Pods are healthy and {desired} are required: {allowed} may be evicted"
             self.say(note, rule.on(budget, **numbers) if is_news else None)
@@ -329,7 +336,7 @@ class DisruptionController(Controller):
     def _fail(self, budget: PodDisruptionBudget, why: str) -> None:
         text = f"Failed to calculate the number of expected pods: {why}"
         self.recorder.event(budget, "Warning", "CalculateExpectedPodCountFailed", text)
-        status = budget.status.replace(disruptionsAllowed=0, observedGeneration=budget.status.observedGeneration or 0)
+        status = budget.status.replace(disruptionsAllowed=0)
         status = self._with_condition(budget, status, False, "SyncFailed", why)
         if status != budget.status:
             self.say(why)
@@ -351,6 +358,12 @@ class DisruptionController(Controller):
         )
         others = tuple(c for c in budget.status.conditions or () if c.type != "DisruptionAllowed")
         return status.replace(conditions=(*others, condition))
+
+
+def _why_none_expected(budget: PodDisruptionBudget, has_pods: bool) -> Rule:
+    if not has_pods:
+        return COVERS_NOTHING
+    return NO_LIMIT if budget.spec.minAvailable is None and budget.spec.maxUnavailable is None else NO_REPLICAS
 
 
 def _setting(budget: PodDisruptionBudget) -> str:

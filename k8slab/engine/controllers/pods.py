@@ -105,7 +105,7 @@ def pod_from_template(
     described = template.metadata or ObjectMeta()
     metadata = ObjectMeta(
         name=name,
-        generateName=None if name else changes.pop("prefix", owner.metadata.name + "-"),
+        generateName=changes.pop("prefix", owner.metadata.name + "-"),
         namespace=owner.metadata.namespace,
         labels=changes.pop("labels", described.labels),
         annotations=changes.pop("annotations", described.annotations),

@@ -57,6 +57,7 @@ class ResourceQuotaController(Controller):
                 self.counted[key] = resource.group_resource
                 self.informer(resource.group_resource).add_handler(on_delete=self._gone)
         self.informer("pods").add_handler(on_update=self._pod_updated)
+        self.informer("services").add_handler(on_update=self._service_updated)
         self.every(self.options.resource_quota_sync_period, self._count_all, self.options.resource_quota_sync_period)
 
     def _watch_custom(self, quota: ResourceQuota) -> dict[str, Informer]:
@@ -79,6 +80,10 @@ class ResourceQuotaController(Controller):
 
     def _pod_updated(self, old: Any, new: Any) -> None:
         if is_terminal(new) and not is_terminal(old):
+            self._gone(new)
+
+    def _service_updated(self, old: Any, new: Any) -> None:
+        if old.spec.type != new.spec.type:  # The Service may have given up its node ports or its load balancer.
             self._gone(new)
 
     def _gone(self, obj: Any) -> None:

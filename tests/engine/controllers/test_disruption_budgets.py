@@ -34,7 +34,7 @@ def test_a_controller_without_scale_is_named_with_its_group():
     assert lab.events("CalculateExpectedPodCountFailed")[0].endswith(text)
     status = lab.get("poddisruptionbudgets", "b").status
     assert (status.conditions[0].reason, status.conditions[0].message) == ("SyncFailed", text)
-    assert not status.observedGeneration
+    assert status.observedGeneration is None
 
 
 def test_two_budgets_for_one_pod_are_told_of():

@@ -11,7 +11,7 @@ from k8slab.engine.controllers import history
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.daemonset import placement, updating
-from k8slab.engine.controllers.daemonset.updating import Doomed
+from k8slab.engine.controllers.daemonset.updating import GENERATION_ANNOTATION, GENERATION_LABEL, HASH_LABEL, Doomed
 from k8slab.engine.controllers.expectations import Expectations
 from k8slab.engine.controllers.ownership import (
     OWNER_INDEX,
@@ -31,9 +31,6 @@ from k8slab.kube.api.ownership import controller_reference
 from k8slab.kube.client import Request, Result
 
 BURST = 250
-HASH_LABEL = "controller-revision-hash"
-GENERATION_LABEL = "pod-template-generation"
-GENERATION_ANNOTATION = "deprecated.daemonset.template.generation"
 FIRST_BACKOFF, LAST_BACKOFF = SECOND, 15 * MINUTE
 
 MISSING = Rule(
@@ -62,6 +59,16 @@ NODE_GONE = Rule(
     "daemonset/node-gone",
     N_("{object} made the Pod for the node {node}, which no longer exists"),
     writes="Pod",
+)
+SAME_GENERATION = Rule(
+    "daemonset/same-generation",
+    N_(
+        "their label pod-template-generation has the number of its own template, so they count as up to date, "
+        "although they come from another template"
+    ),
+    {"generation": Field("metadata.labels.pod-template-generation", of="pod")},
+    sentence=N_("{actor} keeps the adopted Pods of {objects}."),
+    until=N_("you delete these Pods, or change the Pod template again"),
 )
 NO_NODE = Rule(
     "daemonset/no-node",
@@ -184,22 +191,33 @@ class DaemonSetController(Controller):
         current, old = self._history(owner)
         digest = current.metadata.labels[HASH_LABEL]
         if self.expectations.satisfied(request):
-            places = self._places(owner)
-            by_node = self._by_node(owner)
-            self._report_skipped(request, owner, places, by_node)
-            self._manage(request, owner, places, by_node, digest)
-            if self.expectations.satisfied(request) and owner.spec.updateStrategy.type == "RollingUpdate":
-                doomed, missing = updating.changes(self, owner, places, self._by_node(owner), digest)
-                self._sync(request, owner, doomed, missing, digest, updating.SURGE)
-            if self.expectations.satisfied(request):
-                self._report_hold(owner, places, by_node, digest)
+            try:
+                self._update_pods(request, owner, digest)
+            except ApiError as error:
+                return Result(then=(self._report, (owner, digest, error)))
         self._clean_up(owner, old)
         if not self.expectations.satisfied(request):
             return None  # The status is updated once the pending creations and deletions are observed.
         return Result(then=(self._report, (owner, digest)))
 
-    def _report(self, owner: DaemonSet, digest: str) -> Result | None:
-        return self._next_check(self._write_status(owner, digest))
+    def _update_pods(self, request: Request, owner: DaemonSet, digest: str) -> None:
+        """Give each eligible node one Pod, and then continue a rolling update. Raises ApiError."""
+        places = self._places(owner)
+        by_node = self._by_node(owner)
+        self._report_skipped(request, owner, places, by_node)
+        self._manage(request, owner, places, by_node, digest)
+        if self.expectations.satisfied(request) and owner.spec.updateStrategy.type == "RollingUpdate":
+            doomed, missing = updating.changes(self, owner, places, self._by_node(owner), digest)
+            self._sync(request, owner, doomed, missing, digest, updating.SURGE)
+        if self.expectations.satisfied(request):
+            self._report_hold(owner, places, by_node, digest)
+
+    def _report(self, owner: DaemonSet, digest: str, failure: ApiError | None = None) -> Result | None:
+        """Write the status, also if the API server has refused a Pod."""
+        updated = self._write_status(owner, digest)
+        if failure is not None:
+            raise failure
+        return self._next_check(updated)
 
     def _report_skipped(
         self, request: Request, owner: DaemonSet, places: dict[str, tuple[bool, bool]], by_node: dict[str, list[Pod]]
@@ -232,6 +250,9 @@ class DaemonSetController(Controller):
             rule = NO_NODE
         elif any(podlib.is_active(pod) for pod in pods if not updating.is_updated(owner, pod, digest)):
             rule = updating.ON_DELETE if owner.spec.updateStrategy.type == "OnDelete" else updating.UPDATE_WAITS
+        elif adopted := [pod for pod in pods if podlib.is_active(pod) and _has_other_hash(pod, digest)]:
+            self.hold(owner, SAME_GENERATION.on(owner, pod=adopted[0]), str(owner.metadata.generation))
+            return
         else:
             self.trace.release(subject_of(owner))
             return
@@ -257,7 +278,8 @@ class DaemonSetController(Controller):
         for pod in claims.claim(candidates(self.pods, owner)):
             if pod.metadata.deletionTimestamp is not None and podlib.is_terminal(pod):
                 continue  # A finished Pod that is being deleted no longer counts.
-            by_node.setdefault(placement.target_of(pod), []).append(pod)
+            if node := placement.target_of(pod):  # An adopted Pod counts only once the scheduler has bound it.
+                by_node.setdefault(node, []).append(pod)
         return by_node
 
     def _manage(
@@ -464,6 +486,10 @@ class DaemonSetController(Controller):
 
 def _has_failed(pod: Pod) -> bool:
     return podlib.phase(pod) == "Failed" and pod.metadata.deletionTimestamp is None
+
+
+def _has_other_hash(pod: Pod, digest: str) -> bool:
+    return (pod.metadata.labels or {}).get(HASH_LABEL, digest) != digest
 
 
 def _age(pod: Pod) -> tuple[bool, str, str]:

@@ -11,6 +11,8 @@ from k8slab.kube.api.apps_v1 import DaemonSet
 from k8slab.kube.api.core_v1 import Pod
 
 HASH_LABEL = "controller-revision-hash"
+GENERATION_LABEL = "pod-template-generation"
+GENERATION_ANNOTATION = "deprecated.daemonset.template.generation"
 Doomed = list[tuple[Pod, Decision | None]]
 """Pods to delete, each with the reason."""
 
@@ -71,8 +73,12 @@ ON_DELETE = Rule(
 
 
 def is_updated(owner: DaemonSet, pod: Pod, digest: str) -> bool:
-    """Return whether the Pod has the current template hash."""
-    return (pod.metadata.labels or {}).get(HASH_LABEL) == digest
+    """Return whether the Pod has the current template hash or template generation.
+
+    A new DaemonSet starts at generation 1, so it keeps adopted Pods of that generation whatever their template is.
+    """
+    labels, generation = pod.metadata.labels or {}, (owner.metadata.annotations or {}).get(GENERATION_ANNOTATION)
+    return labels.get(HASH_LABEL) == digest or (generation is not None and labels.get(GENERATION_LABEL) == generation)
 
 
 def allows_surge(owner: DaemonSet) -> bool:

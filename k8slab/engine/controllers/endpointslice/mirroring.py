@@ -57,6 +57,16 @@ class EndpointSliceMirroringController(Controller):
         self.endpoints.add_handler(self.enqueue, self.enqueue_new, self.enqueue)
         self.slices = self.informer("endpointslices.discovery.k8s.io")
         self.slices.add_index("service", by_service)
+        self.slices.add_handler(on_update=self._slice_updated, on_delete=self._slice_changed)
+
+    def _slice_updated(self, old: EndpointSlice, new: EndpointSlice) -> None:
+        self._slice_changed(new)
+
+    def _slice_changed(self, piece: EndpointSlice) -> None:
+        """Queue the source of a mirror, so that a changed or deleted mirror is restored."""
+        if (piece.metadata.labels or {}).get(MANAGED_BY_LABEL) == MANAGER:
+            for namespace, name in by_service(piece):
+                self.queue.add(Request(namespace, name))
 
     def reconcile(self, request: Request) -> Result | None:
         """Update or delete the EndpointSlices that mirror an Endpoints object."""

@@ -61,12 +61,16 @@ class Plan:
             }
         by_ports: dict[Ports, list[EndpointSlice]] = {}
         for piece in existing:
-            by_ports.setdefault(piece.ports or (), []).append(piece)
+            if self._may_keep(piece):
+                by_ports.setdefault(piece.ports or (), []).append(piece)
+            else:
+                self.delete.append(piece)
         for ports, endpoints in wanted.items():
             self._fit(ports, by_ports.pop(ports, []), dict(endpoints))
         for pieces in by_ports.values():
             self.delete += pieces
-        self._keep_a_placeholder(existing)
+        if self.service.kind == "Service":  # Endpoints without addresses have no mirror.
+            self._keep_a_placeholder(existing)
         self._reuse()
         touched = {piece.metadata.name for piece in (*self.update, *self.delete)}
         self.unchanged = [piece for piece in existing if piece.metadata.name not in touched]
@@ -81,6 +85,11 @@ class Plan:
             if new.endpoints != piece.endpoints:
                 self.unchanged.remove(piece)
                 self.update.append(new)
+
+    def _may_keep(self, piece: EndpointSlice) -> bool:
+        """Return whether a slice may be updated. A Service replaces the slices that it does not own."""
+        owners = piece.metadata.ownerReferences or ()
+        return self.service.kind != "Service" or any(owner.uid == self.service.metadata.uid for owner in owners)
 
     def _are_same(self, wanted: tuple[Endpoint, ...], stored: tuple[Endpoint, ...]) -> bool:
         if self.hints_follow:
@@ -146,8 +155,9 @@ class Plan:
 
     def _reuse(self) -> None:
         """Replace each pair of a deletion and a creation with one update."""
-        while self.create and self.delete:
-            new, old = self.create.pop(), self.delete.pop(0)
+        for old in [piece for piece in self.delete if self._may_keep(piece)][: len(self.create)]:
+            new = self.create.pop()
+            self.delete.remove(old)
             self.update.append(old.replace(endpoints=new.endpoints, ports=new.ports))
 
     def write(self, controller: Any, because: Decision) -> list[EndpointSlice]:

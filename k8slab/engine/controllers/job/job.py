@@ -296,7 +296,7 @@ def _with_finalizer(pod: Pod) -> Pod:
 
 
 def _with_index(template: PodTemplateSpec, name: str, index: int) -> object:
-    path = f"metadata.annotations['{indexes.ANNOTATION}']"
+    path = f"metadata.labels['{indexes.ANNOTATION}']"
     variable = EnvVar(
         name=INDEX_ENV, valueFrom=EnvVarSource(fieldRef=ObjectFieldSelector(apiVersion="v1", fieldPath=path))
     )

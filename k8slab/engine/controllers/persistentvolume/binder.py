@@ -208,6 +208,13 @@ MISBOUND = Rule(
     {"claim": Field("spec.claimRef.name", of="volume")},
     writes="Event",
 )
+REBOUND = Rule(
+    "volume-binder/rebound",
+    N_("{object} is still bound to the volume, whose spec.claimRef was removed"),
+    {"claim": Field("spec.claimRef", of="volume")},
+    writes="PersistentVolume",
+    sentence=N_("{actor} restores the claimRef of {objects}."),
+)
 AVAILABLE = Rule(
     "volume-binder/available",
     N_("no claim is bound to the volume"),
@@ -326,7 +333,7 @@ class PersistentVolumeBinder(Controller):
             if volume.status.phase != "Bound":
                 self.enqueue(volume)
         for claim in self.claims.items():
-            if claim.status.phase != "Bound":
+            if claim.status.phase != "Bound" or not matching.names(self.volumes.held("", claim.spec.volumeName), claim):
                 self.enqueue(claim)
 
     def reconcile(self, request: Request) -> Result | None:
@@ -434,6 +441,9 @@ class PersistentVolumeBinder(Controller):
 
     def _tell_waiting(self, claim: PersistentVolumeClaim) -> None:
         pods = [pod for pod in self.pods.list(claim.metadata.namespace) if uses(pod, claim)]
+        if claim.metadata.creationTimestamp == self.clock.rfc3339():
+            # Requests take no lab time. In a real cluster, a new claim is synced before a later Pod exists.
+            pods = [pod for pod in pods if int(pod.metadata.resourceVersion) < int(claim.metadata.resourceVersion)]
         waiting = [pod.metadata.name for pod in pods if not pod.spec.nodeName and not is_terminal(pod)]
         if waiting:
             noun = "pods" if len(waiting) > 1 else "pod"
@@ -473,8 +483,9 @@ class PersistentVolumeBinder(Controller):
         elif volume is None:
             text = "Bound claim has lost its PersistentVolume. Data on the volume is lost!"
             self._lose(claim, "ClaimLost", text, LOST.on(claim))
-        elif volume.spec.claimRef is None or volume.spec.claimRef.uid == claim.metadata.uid:
-            return self._bind(volume, claim)
+        elif volume.spec.claimRef is None or matching.names(volume, claim):
+            self.say(f"{volume.metadata.name} has lost its claimRef: restoring it", REBOUND.on(claim, volume=volume))
+            return self._bind(self._point_volume(volume, claim), claim)
         else:
             text = "Two claims are bound to the same volume, this one is bound incorrectly"
             self._lose(claim, "ClaimMisbound", text, MISBOUND.on(claim, volume=volume))

@@ -132,3 +132,8 @@ def best(volumes: Iterable[PersistentVolume], claim: PersistentVolumeClaim, dela
     if delayed or not free:
         return None
     return min(free, key=lambda volume: (size_of(volume), volume.metadata.name))
+
+
+def names(volume: PersistentVolume | None, claim: PersistentVolumeClaim) -> bool:
+    """Return whether a volume exists, and its claimRef has the claim's UID."""
+    return volume is not None and volume.spec.claimRef is not None and volume.spec.claimRef.uid == claim.metadata.uid

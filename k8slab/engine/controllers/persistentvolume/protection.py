@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.base.sim.decisions import N_, Field, Rule
+from k8slab.base.sim.decisions import N_, Decision, Field, Rule
 from k8slab.engine.controllers import pods as podlib
 from k8slab.engine.controllers.controller import Controller
 from k8slab.engine.controllers.persistentvolume.binder import uses
 from k8slab.errors import ApiError
+from k8slab.kube.api.ownership import controller_of
 from k8slab.kube.client import Request, Result
 
 CLAIM_FINALIZER = "kubernetes.io/pvc-protection"
@@ -24,6 +25,13 @@ CLAIM_IN_USE = Rule(
     {"finalizers": Field("metadata.finalizers")},
     sentence=N_("{actor} leaves {objects} Terminating."),
     until=N_("no Pod uses the claim"),
+)
+CLAIM_OF_FINISHED_POD = Rule(
+    "volume-protection/finished-pod",
+    N_("Pod {user} has finished, but the finalizer kubernetes.io/pvc-protection stays as long as that Pod exists"),
+    {"finalizers": Field("metadata.finalizers")},
+    sentence=N_("{actor} leaves {objects} Terminating."),
+    until=N_("that Pod is deleted"),
 )
 VOLUME_IN_USE = Rule(
     "volume-protection/volume-in-use",
@@ -63,6 +71,10 @@ class Protection(Controller):
         """Return the name of an object that uses `obj`, or ""."""
         raise NotImplementedError
 
+    def why_kept(self, obj: Any, user: str) -> Decision:
+        """Return why the finalizer stays on an object that `user` uses."""
+        return self.in_use_rule.on(obj, user=user)
+
     def reconcile(self, request: Request) -> Result | None:
         """Add or remove the finalizer."""
         obj = self.protected.get(request.namespace, request.name)
@@ -74,7 +86,7 @@ class Protection(Controller):
             self._write(obj, (*finalizers, self.finalizer))
         elif obj.metadata.deletionTimestamp is not None:
             user = self.in_use(obj) if self.finalizer in finalizers else ""
-            self.hold(obj, self.in_use_rule.on(obj, user=user) if user else None, user)
+            self.hold(obj, self.why_kept(obj, user) if user else None, user)
             if self.finalizer in finalizers and not user:
                 self.say(f"{request.name} is being deleted and is not in use", UNUSED.on(obj, finalizer=self.finalizer))
                 self._write(obj, tuple(name for name in finalizers if name != self.finalizer))
@@ -105,7 +117,7 @@ class ClaimProtection(Protection):
         self.pods.add_handler(on_update=self._pod_updated, on_delete=self._pod_gone)
 
     def _pod_updated(self, old: Any, new: Any) -> None:
-        if podlib.is_terminal(new) and not podlib.is_terminal(old):
+        if (podlib.is_terminal(old), _is_shut_down(old)) != (podlib.is_terminal(new), _is_shut_down(new)):
             self._pod_gone(new)
 
     def _pod_gone(self, pod: Any) -> None:
@@ -116,11 +128,14 @@ class ClaimProtection(Protection):
                 self.queue.add(Request(pod.metadata.namespace, f"{pod.metadata.name}-{volume.name}"))
 
     def in_use(self, obj: Any) -> str:
-        """Return the name of a scheduled, unfinished Pod that uses the claim, or ""."""
-        for pod in self.pods.list(obj.metadata.namespace):
-            if pod.spec.nodeName and not podlib.is_terminal(pod) and uses(pod, obj):
-                return pod.metadata.name
-        return ""
+        """Return the name of a scheduled Pod that uses the claim, or "". An unfinished Pod comes first."""
+        users = [pod for pod in self.pods.list(obj.metadata.namespace) if _protects(pod, obj)]
+        return min(users, key=podlib.is_terminal).metadata.name if users else ""
+
+    def why_kept(self, obj: Any, user: str) -> Decision:
+        """Return why the finalizer stays on a claim that the Pod `user` uses."""
+        is_finished = podlib.is_terminal(self.pods.held(obj.metadata.namespace, user))
+        return (CLAIM_OF_FINISHED_POD if is_finished else CLAIM_IN_USE).on(obj, user=user)
 
 
 class VolumeProtection(Protection):
@@ -168,6 +183,23 @@ class AttributesProtection(Protection):
         """Return the name of a claim or volume that refers to the class, or ""."""
         users = (*self.claims.items(), *self.volumes.items())
         return next((user.metadata.name for user in users if obj.metadata.name in _attributes_of(user)), "")
+
+
+def _protects(pod: Any, claim: Any) -> bool:
+    """Return whether a Pod keeps a claim from being deleted. A scheduled Pod does so in every phase."""
+    if not pod.spec.nodeName or not uses(pod, claim):
+        return False
+    sources = (volume.persistentVolumeClaim for volume in pod.spec.volumes)
+    if any(source is not None and source.claimName == claim.metadata.name for source in sources):
+        return True
+    # A Pod owns the claim of its ephemeral volume, so in a foreground deletion each would wait for the other.
+    owner = controller_of(claim)
+    return owner is not None and owner.uid == pod.metadata.uid and not _is_shut_down(pod)
+
+
+def _is_shut_down(pod: Any) -> bool:
+    """Return whether only finalizers keep a deleted Pod."""
+    return pod.metadata.deletionTimestamp is not None and pod.metadata.deletionGracePeriodSeconds == 0
 
 
 def _attributes_of(obj: Any) -> set[str]:

@@ -213,7 +213,10 @@ class ReplicaSetController(Controller):
             return None
         settled = self.expectations.satisfied(request)  # all earlier creations and deletions have been observed
         pods = self._claim(owner)
-        count = self._count(owner, pods)
+        # Adopting and releasing take time, in which the scheduler may bind an adopted Pod.
+        return Result(then=(self._sync, (request, owner, pods, self._count(owner, pods), settled)))
+
+    def _sync(self, request: Request, owner: Any, pods: OwnedPods, count: Headcount, settled: bool) -> Result | None:
         failure: ApiError | None = None
         if settled and owner.metadata.deletionTimestamp is None:
             failure = self._manage(request, owner, pods, count.replicas)

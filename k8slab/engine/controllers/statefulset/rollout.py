@@ -165,14 +165,16 @@ class Rollout:
         if not podlib.phase(pod):
             self._create(pod)
             return True
-        if podlib.phase(pod) == "Pending":
+        is_pending = podlib.phase(pod) == "Pending"
+        if is_pending:
             self._create_claims(pod)
+            self.controller.claims.apply_retention(self.owner, pod)
         if pod.metadata.deletionTimestamp is not None:
             self.awaited = pod
         if not self._is_healthy(pod) and self.ordered:
             self.awaited = pod
             return True
-        if self._restore_identity(pod) | self.controller.claims.apply_retention(self.owner, pod):
+        if self._restore_identity(pod) | (not is_pending and self.controller.claims.apply_retention(self.owner, pod)):
             text = f"Update Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name} successful"
             self.controller.recorder.event(self.owner, "Normal", "SuccessfulUpdate", text)
         return False
@@ -234,15 +236,18 @@ class Rollout:
         names = f"Pod {pod.metadata.name} in StatefulSet {self.owner.metadata.name}"
         self.controller.say(f"{pod.metadata.name} does not exist: creating it")
         self.has_acted = True
-        self._create_claims(pod)
-        self.controller.trace.decision = (rules.IN_ORDER if self.ordered else rules.IN_PARALLEL).on(self.owner)
         try:
+            self._create_claims(pod)
+            self.controller.trace.decision = (rules.IN_ORDER if self.ordered else rules.IN_PARALLEL).on(self.owner)
             self.client.create(pod)
         except ApiError as error:
-            if error.reason == "AlreadyExists" or podlib.namespace_terminating(error):
+            is_stale = self.obstacle is not None and self.obstacle.rule is rules.CLAIM_STALE
+            if is_stale or error.reason == "AlreadyExists" or podlib.namespace_terminating(error):
                 raise
             text = f"create {names} failed error: {error}"
             self.controller.recorder.event(self.owner, "Warning", "FailedCreate", text)
+            if self.obstacle is None:  # Claims follow the retention policy even if their Pod is refused.
+                self.controller.claims.apply_retention(self.owner, pod)
             raise
         self.controller.recorder.event(self.owner, "Normal", "SuccessfulCreate", f"Create {names} successful")
 

@@ -220,6 +220,9 @@ def budget(view: Observer, obj: Any) -> list[Finding]:
         field=path[5:], value=field(obj, path), count=len(pods)
     )
     text = _("Allow one Pod to be unavailable, or run more replicas.")
+    if field(obj, path) is None:
+        cause = _("it sets neither `minAvailable` nor `maxUnavailable`")
+        text = _("Allow one Pod to be unavailable.")
     allow = fix(text, patch(obj, {"spec.minAvailable": None, "spec.maxUnavailable": 1}))
     is_draining = any(_is_cordoned(view, pod) for pod in pods) or field(view.target, "kind") == "Node"
     blocking = problem(obj, path, cause, _LESSON, evidence, allow)

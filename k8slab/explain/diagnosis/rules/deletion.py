@@ -70,8 +70,8 @@ def _storage_in_use(view: Observer, obj: APIObject) -> list[Finding]:
         return []
     graph, key = view.graph, key_of(obj)
     users = graph.all("Pod", key.namespace) if key.namespace else graph.all("PersistentVolumeClaim")
-    for user in users:
-        if not has_ended(user) and any(reference.target == key for reference in named_by(user)):
+    for user in sorted(users, key=has_ended):  # A finished Pod protects its claim too, until it is deleted.
+        if any(reference.target == key for reference in named_by(user)):
             owner = graph.workload(user)
             cause = _("the {kind} `{name}` still uses it").format(kind=user.kind, name=user.metadata.name)
             text = _("If you want to delete the data, delete what uses it first. Do not remove the finalizer.")

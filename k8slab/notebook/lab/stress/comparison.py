@@ -11,6 +11,7 @@ from typing import Any
 from k8slab.base.i18n import ENGLISH, _, language, ngettext
 from k8slab.engine.cluster.cluster import Cluster
 from k8slab.engine.cluster.extensions.disturbances import Written
+from k8slab.engine.controllers.statefulset.identity import NAME_LABEL
 from k8slab.kube.api.codec import to_dict
 
 #: Events and Leases describe activity, and ControllerRevisions depend on which versions a controller saw.
@@ -47,7 +48,7 @@ class Outcome:
         self._stems = {
             one.value.metadata.name: f"{one.value.metadata.generateName}*"
             for one in (*stored, *earlier)
-            if _is_compared(one.value) and one.value.metadata.generateName
+            if _is_compared(one.value) and _has_random_name(one.value)
         }
         self._generated = re.compile("|".join(map(re.escape, sorted(self._stems, key=len, reverse=True))) or "$^")
         self._versions = {str(one.mod_revision): one.key for one in (*stored, *earlier) if _is_compared(one.value)}
@@ -152,6 +153,11 @@ class Outcome:
 
 def _is_compared(value: Any) -> bool:
     return hasattr(value, "metadata") and value.kind not in IGNORED_KINDS
+
+
+def _has_random_name(obj: Any) -> bool:
+    """Return whether an object's name has a generated suffix. A StatefulSet's Pod has `generateName`, but no suffix."""
+    return bool(obj.metadata.generateName) and NAME_LABEL not in (obj.metadata.labels or {})
 
 
 def _is_old_replica_set(obj: Any) -> bool:

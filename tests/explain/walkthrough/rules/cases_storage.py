@@ -162,6 +162,18 @@ def used_claim(finalizers):
     return bound(user(), "3s", unprotected, "delete pvc data --wait=false")
 
 
+def claim_of_finished_pod(finalizers):
+    unprotected = patched("persistentvolumeclaims", "data", {"metadata": {"finalizers": finalizers}}, "default")
+    finished = user()
+    finished["spec"]["restartPolicy"] = "Never"
+    finished["spec"]["containers"][0] |= {"image": "busybox:1.37", "command": ["true"]}
+    return bound(finished, "10s", unprotected, "delete pvc data --wait=false")
+
+
+def without_claim_ref(reference):
+    return bound(patched("persistentvolumes", "disk", {"spec": {"claimRef": reference}}), "15s")
+
+
 def unused_claim(finalizers):
     return bound(
         patched("persistentvolumeclaims", "data", {"metadata": {"finalizers": finalizers}}, "default"),
@@ -378,6 +390,15 @@ CASES = [
         None,
         "data Terminating.*Pod app still uses",
     ),
+    Case(
+        protection.CLAIM_OF_FINISHED_POD,
+        claim_of_finished_pod,
+        "metadata.finalizers",
+        CLAIM_KEPT,
+        None,
+        "data Terminating.*Pod app has finished",
+    ),
+    Case(binder.REBOUND, without_claim_ref, "spec.claimRef", None, {}, "restores the claimRef.*still bound", ACTION),
     Case(
         protection.VOLUME_IN_USE,
         deleting_volume,

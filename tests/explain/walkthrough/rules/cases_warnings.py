@@ -267,6 +267,7 @@ MARKED = [{"key": "ToBeDeletedByClusterAutoscaler", "value": "1", "effect": "NoS
 # fmt: off
 CASES = [
     Case(disruption.NO_REPLICAS, bare_budget, LEAST, "50%", 1, "allows no eviction.*minAvailable 50%.*add up to 0"),
+    Case(disruption.NO_LIMIT, bare_budget, LEAST, None, 1, "allows no eviction.*neither minAvailable nor"),
     Case(disruption.UNMANAGED, bare_budget, LEAST, "50%", 1, "UnmanagedPods.*no controller owns Pod web"),
     Case(disruption.NO_SCALE, daemon_budget, LEAST, "50%", 1, "no eviction.*DaemonSet web has no scale subresource"),
     Case(disruption.OWNER_MISSING, ownerless_budget, LEAST, "50%", 1, "ReplicaSet web does not exist"),

@@ -505,7 +505,26 @@ SELECTOR, AFFINITY = "spec.template.spec.nodeSelector", "spec.template.spec.affi
 LINUX, SSD, FIRST = {"kubernetes.io/os": "linux"}, {"disk": "ssd"}, {"kubernetes.io/hostname": "worker-1"}
 ALL = [{"operator": "Exists"}]
 LIMIT = "spec.updateStrategy.rollingUpdate.max"
+
+
+def recreated(labels):
+    """Replace a DaemonSet by one with another image, which adopts its Pods."""
+    orphan = "delete daemonset web --cascade=orphan"
+    return daemon_set(
+        orphan, "1s", f"label pods --all --overwrite {labels}", workload("DaemonSet", {"image": NEXT}), "2s"
+    )
+
+
 DAEMON_SETS = [
+    Case(
+        daemonset.SAME_GENERATION,
+        lambda number: recreated(f"pod-template-generation={number}"),
+        "metadata.labels.pod-template-generation",
+        "1",
+        "2",
+        "keeps the adopted Pods.*count as up to date",
+        ACTION,
+    ),
     Case(
         daemonset.MISSING,
         selecting,
