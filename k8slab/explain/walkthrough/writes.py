@@ -191,11 +191,9 @@ def _job(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
 
 
 def _deployment(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:
-    if condition_of(after, "Progressing") == "False" != condition_of(before, "Progressing"):
-        yield (
-            "condition",
-            {"condition": "ProgressDeadlineExceeded", "message": condition_of(after, "Progressing", "message")},
-        )
+    reason = condition_of(after, "Progressing", "reason")
+    if condition_of(after, "Progressing") == "False" and reason != condition_of(before, "Progressing", "reason"):
+        yield "condition", {"condition": reason, "message": condition_of(after, "Progressing", "message")}
 
 
 def _claim(before: Any, after: Any) -> Iterator[tuple[Any, ...]]:

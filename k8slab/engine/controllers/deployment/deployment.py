@@ -153,10 +153,11 @@ class Sync:
             reason, text = ("DeploymentPaused", "Deployment is paused")
         self._write_progress("Unknown", reason, text)
 
-    def _write_progress(self, status: str, reason: str, message: str) -> None:
+    def _write_progress(self, status: str, reason: str, message: str, because: Decision | None = None) -> None:
         condition = progress.new_condition(progress.PROGRESSING, status, reason, message, self.clock.rfc3339())
         changed = conditions.put(self.deployment.status.conditions, condition)
-        self._write(self.deployment.replace(status=self.deployment.status.replace(conditions=changed)), message)
+        reported = self.deployment.replace(status=self.deployment.status.replace(conditions=changed))
+        self._write(reported, message, because)
 
     def _write(self, deployment: Deployment, note: str, because: Decision | None = None) -> None:
         """Write the status, but keep the old resourceVersion.
@@ -362,7 +363,7 @@ class Sync:
     def _refused(self, wanted: ReplicaSet, error: ApiError) -> None:
         text = f'Failed to create new replica set "{wanted.metadata.name}": {error}'
         if progress.has_deadline(self.deployment):
-            self._write_progress("False", "ReplicaSetCreateError", text)
+            self._write_progress("False", "ReplicaSetCreateError", text, rules.REFUSED.on(self.deployment))
         self.controller.recorder.event(self.deployment, "Warning", "ReplicaSetCreateError", text)
 
     def _clean_up(self, old: list[ReplicaSet]) -> None:

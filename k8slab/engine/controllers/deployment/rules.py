@@ -141,6 +141,11 @@ PAUSED = Rule(
     sentence=N_("{actor} does not roll out the Pod template of {objects}."),
     until=N_("you resume it with kubectl rollout resume"),
 )
+REFUSED = Rule(
+    "deployment/replicaset-refused",
+    N_("the API server has refused the ReplicaSet for the current Pod template of {object}"),
+    writes="Deployment",
+)
 TIMED_OUT = Rule(
     "deployment/progress-deadline",
     N_(

@@ -205,6 +205,10 @@ def paused(value):
     )
 
 
+def with_replica_set_quota(count):
+    return played(f"create quota few --hard=count/replicasets.apps={count}", "1s", workload("Deployment"), "1s")
+
+
 def first_rollout(replicas):
     earlier = [] if replicas == 2 else [workload("Deployment", replicas=2), "1s"]
     return played(*earlier, workload("Deployment", replicas=replicas), "1s")
@@ -306,6 +310,7 @@ DEPLOYMENTS = [
         "keeps the remaining old Pods.*needs 2 Pods available.*may have 3 in all.*until more new Pods are ready",
     ),
     Case(deploy.PAUSED, paused, "spec.paused", True, False, "does not roll out.*is paused.*rollout resume"),
+    Case(deploy.REFUSED, with_replica_set_quota, "", 0, 1, "ReplicaSetCreateError.*has refused the ReplicaSet"),
     Case(
         deploy.TIMED_OUT,
         lambda s: updated("12s", image=BAD, progressDeadlineSeconds=s),
