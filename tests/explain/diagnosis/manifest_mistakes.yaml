@@ -36,6 +36,10 @@
   field: env[0]
   wrong: {env: [{name: A, value: x}, {name: A, value: z}]}
   right: {env: [{name: A, value: x}, {name: A, value: "$(A):z"}]}
+- check: env_file_as_key
+  field: data.app.env
+  wrong: {config: {app.env: "HOST=db\nPASSWORD=hunter22\n"}, pod: {volumes: []}}
+  right: {config: {OPTIONS: "a=1\nb=2\n", token: abc=, nginx.conf: "a=1\nevents {}"}, pod: {volumes: []}}
 - {check: quoted_value, field: data.DB_USER, wrong: {config: {DB_USER: '"shop"'}}, right: {config: {TITLE: '"shop"'}}}
 # `printf hunter22 | base64` prints aHVudGVyMjI=, `echo hunter22 | base64` aHVudGVyMjIK.
 - {check: unencoded_secret, field: data.PASSWORD, wrong: {secret: {PASSWORD: hunter22}}, right: {secret: {PASSWORD: aHVudGVyMjI=}}}

@@ -89,7 +89,7 @@ def _claim_not_created(template: Template, pod: Pod) -> list[Finding]:
     reason = "FailedResourceClaimCreation"
     if failures := template.view.warnings(pod, reason):
         cause = _("its controller reports: {message}").format(message=failures[0])
-        return [template.problem("resourceClaims", cause, _LESSON, describe(pod, reason))]
+        return [only_quoted(template.view, template.problem("resourceClaims", cause, _LESSON, describe(pod, reason)))]
     return control_plane.silent(template.view, "kube-controller-manager", "resourceclaim")
 
 
@@ -385,8 +385,17 @@ def _large_request(template: Template, pod: Pod, resource: str, wanted: int, cap
     fixes = [guess(fix_text("large-request", amount=amount), resize(amount)) for amount in map(text, smaller)]
     remark = _("The unit may be wrong: the request was probably meant to be {amount}.")
     detail = meant and remark.format(amount=text(meant))
-    parts = detail, _report(pod), *fixes, *_without_surge(template), fix(fix_text("full"))
+    doubt = wanted <= capacity.largest and _unknown_preemption(template.view, pod)
+    parts = detail, doubt, _report(pod), *fixes, *_without_surge(template), fix(fix_text("full"))
     return template.problem(f"{path}.resources.requests.{resource}", cause, _LESSON, *parts)
+
+
+def _unknown_preemption(view: Observer, pod: Pod) -> str:
+    """Return a remark if Pods of a real cluster may have taken a Pod's place. The Events about that expire."""
+    others = (one for one in view.graph.all("Pod") if one.spec.nodeName and one.metadata.namespace != "kube-system")
+    if view.is_live or all(field(one, "spec.priority", 0) <= field(pod, "spec.priority", 0) for one in others):
+        return ""
+    return _("Pods with a higher priority are running. k8slab cannot tell whether they have preempted this workload's.")
 
 
 def _with_smaller_unit(resource: str, request: int) -> int:
