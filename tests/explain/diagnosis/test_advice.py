@@ -3,7 +3,7 @@
 import pytest
 
 from k8slab import Lab
-from tests.explain.diagnosis.mistakes import build
+from tests.explain.diagnosis.mistakes import build, manifest
 from tests.tiers import thorough_except
 
 FILE = {"db.env": "# The login\nPOSTGRES_USER=shop\nPOSTGRES_PASSWORD=hunter22\n"}
@@ -30,7 +30,7 @@ def test_an_env_file_under_one_key_is_split_without_showing_its_values(case):
 
 def claimed(source):
     shared = {"accessModes": ["ReadWriteOnce"], "storageClassName": "manual"}
-    volume = {source: {"path": "/var/lib"}} if source == "local" else {source: {"path": "/srv/spool"}}
+    volume = {source: {"path": "/srv/spool"}}
     volume |= {"capacity": {"storage": "1Gi"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [ON_WORKER]}}}
     claim = {"resources": {"requests": {"storage": "1Gi"}}}
     return [
@@ -43,7 +43,13 @@ def writer(volume, objects=(), **context):
     container = {"image": "busybox:1.37", "command": ["sh", "-ec", "mkdir -p /spool/out; sleep 1d"]}
     container["volumeMounts"] = [{"name": "spool", "mountPath": "/spool"}]
     pod = {"securityContext": {"runAsUser": 2500, **context}, "volumes": [{"name": "spool", **volume}]}
-    (finding,) = build({"objects": objects, "container": container, "pod": pod}).diagnose().findings
+    lab = build({"objects": objects}, with_web=False)
+    lab.node("worker-1").run("mkdir -p /srv/spool")
+    template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [{"name": "web", **container}], **pod}}
+    spec = {"selector": {"matchLabels": {"app": "web"}}, "template": template}
+    lab.apply(manifest(lab, {"kind": "Deployment", "name": "web", "spec": spec}), echo=False)
+    lab.run("1m")
+    (finding,) = lab.diagnose().findings
     return finding
 
 

@@ -34,14 +34,14 @@ def cause(finding):
 
 
 def is_among(finding, others):
-    # A quota's message has the usage at the time of the Event.
-    is_quota = finding.key.kind == "ResourceQuota"
-    return any(cause(one) == cause(finding) or (is_quota and one.identity == finding.identity) for one in others)
+    """Check whether another finding has the same cause, or blames the same field and has seen more of its effect."""
+    place = (finding.key, finding.field) if finding.field and not finding.field.endswith(("]", "spec")) else None
+    return any(cause(one) == cause(finding) or (one.key, one.field) == place for one in others)
 
 
-def check(lab, target=None, dumps=DUMPS):
+def check(lab, target=None):
     original = lab.diagnose(target, verify=False)
-    for kinds in dumps:
+    for kinds in DUMPS:
         text = dump(lab, kinds)
         try:
             found = Lab.from_cluster(text).diagnose(target, verify=False)
@@ -58,8 +58,7 @@ def check(lab, target=None, dumps=DUMPS):
         assert [line for line in quoted if line.startswith("Warning ") and line[-20:] not in messages] == []
 
 
-@pytest.mark.thorough
-@pytest.mark.parametrize("name", MISTAKES)
+@pytest.mark.parametrize("name", thorough_except(["liveness-port"], MISTAKES))
 def test_a_common_mistake(name):
     check(build(MISTAKES[name]), MISTAKES[name].get("ask", "deployment/web"))
 
@@ -70,9 +69,16 @@ def test_a_mistake_from_the_debugging_pages(name):
     check(build(DEBUGGING_PAGES[name], with_web=False), DEBUGGING_PAGES[name]["ask"])
 
 
-@pytest.mark.parametrize("kind", thorough_except(["kubelet-stopped"], FAULTS))
+@pytest.mark.thorough
+@pytest.mark.parametrize("kind", FAULTS)
 def test_an_incident(kind):
-    check(Incident(FAULTS.index(kind), 1, [kind]).lab, dumps=DUMPS[:2] if kind == "kubelet-stopped" else DUMPS)
+    check(Incident(FAULTS.index(kind), 1, [kind]).lab)
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("seed", range(6))
+def test_an_incident_of_a_higher_level(seed):
+    check(Incident(seed, 2 + seed % 2).lab)
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,9 @@ _LONG_WAIT = 120
 def terminating(view: Observer, obj: Any) -> list[Finding]:
     """Explain why a deleted object still exists."""
     symptom = _("the {kind} `{name}` is still terminating").format(kind=obj.kind, name=obj.metadata.name)
-    causes = _causes(view, obj) if view.age(obj.metadata.deletionTimestamp) > _GRACE else []
+    # A dump may be much later than its newest timestamp, and only a Pod is expected to take its time.
+    is_overdue = view.age(obj.metadata.deletionTimestamp) > _GRACE or not (view.is_dated or obj.kind == "Pod")
+    causes = _causes(view, obj) if is_overdue else []
     if obj.kind == "Pod" and view.age(obj.metadata.deletionTimestamp) < -_LONG_WAIT:
         template, seconds = Template(view, obj), obj.metadata.deletionGracePeriodSeconds
         cause = _("its containers have not stopped, and its grace period is {seconds} seconds").format(seconds=seconds)

@@ -104,7 +104,7 @@ def _running(template: Template, obj: Any) -> list[Finding]:
         return found
     account = view.graph.get("ServiceAccount", template.namespace, obj.spec.serviceAccountName or "")
     # A server that has no address to call may need no DNS.
-    is_server = bool(view.listeners(obj) and (obj.spec.hostNetwork or view.services_of(obj)))
+    is_server = bool((view.listeners(obj) or not view.is_live) and (obj.spec.hostNetwork or view.services_of(obj)))
     lookups = [] if is_system else dns.client_policy(template) or dns.lookup(view, obj)
     return (
         configuration.outdated_values(template, obj)

@@ -197,7 +197,10 @@ def _wrong_path(probe: _FailedProbe) -> list[Finding]:
     fixes = probe.guesses("httpGet.path", earlier, *of_other_probes, *(working or ["/"]))
     cause = _("its `{probe}` requests `{path}` and gets the status {status}")
     cause = cause.format(probe=probe.kind, path=probe.url, status=probe.status)
-    return probe.problem("httpGet.path", cause, *fixes, _general_advice())
+    doubt = ""
+    if not probe.view.is_live and field(probe.template.spec, f"{probe.template.at(probe.container.name)}.volumeMounts"):
+        doubt = _("k8slab cannot tell whether the path is wrong, or a volume hides a file of the image.")
+    return probe.problem("httpGet.path", cause, doubt, *fixes, _general_advice())
 
 
 def _wrong_host(probe: _FailedProbe) -> list[Finding]:
