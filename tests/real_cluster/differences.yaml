@@ -40,6 +40,15 @@ maxUnavailable of a StatefulSet:
   lines: '^\+(StatefulSet/\S+\.rollingUpdate\.maxUnavailable =|MaxUnavailable:) 1$'
   reason: The field defaults to 1 since v1.37.
   source: Pull request 139466
+maxUnavailable of a StatefulSet in an error:
+  only: sequences
+  part: '(?<="Partition":\d),"MaxUnavailable":(null|1)'
+  reason: The field defaults to 1 since v1.37.
+  source: Pull request 139466
+externalIPs:
+  lines: '^\+Warning: spec\.externalIPs is deprecated '
+  reason: The field is deprecated since v1.36.
+  source: KEP-5707, and pull request 54689 of kubernetes/website
 startTime of a suspended Job:
   only: sequences
   lines: '^-(Job/\S+\.status\.startTime = "TIME"|Start Time: TIME|Duration: AGE)$'
@@ -117,3 +126,8 @@ generation of an EndpointSlice:
   only: sequences
   lines: '^.EndpointSlice/\S+\.metadata\.generation = '
   reason: Timing decides how many changes of Pods share one write.
+waiting claims of a StatefulSet:
+  cause: race
+  only: sequences
+  lines: '^.Event PersistentVolumeClaim/data-db-\d+ Normal WaitFor(FirstConsumer|PodScheduled) '
+  reason: The controller creates a claim and its Pod at once. The Event depends on whether the Pod exists or is scheduled yet.

@@ -36,7 +36,7 @@ class RealCluster:
         self._plane = plane
         self._cache: dict[str, dict[Key, Manifest]] = defaultdict(dict)
         self._volume_homes: dict[str, str] = {}
-        self._last_change = 0.0
+        self._changes: dict[str, float] = defaultdict(float)
         self._work: queue.Queue[tuple[str, Key]] = queue.Queue()
         self._errors: list[Exception] = []
         self._provisioner = Provisioner(plane)
@@ -80,7 +80,7 @@ class RealCluster:
         objects, key = self._cache[home], (plural, obj["metadata"]["name"])
         is_retry = plural == "events" and (key in objects or obj["reason"] == "FailedCreate")
         if not is_retry:
-            self._last_change = time.monotonic()
+            self._changes[home] = time.monotonic()
         if is_deleted:
             objects.pop(key, None)
             return
@@ -100,6 +100,9 @@ class RealCluster:
     def objects(self, namespace: str) -> list[Manifest]:
         return list(self._cache[namespace].copy().values())
 
+    def seconds_at_rest(self, namespace: str) -> float:
+        return time.monotonic() - self._changes[namespace]
+
     def create_namespace(self, name: str) -> None:
         self._plane.http.post("/api/v1/namespaces", json={"metadata": {"name": name}}).raise_for_status()
 
@@ -114,7 +117,7 @@ class RealCluster:
             if self._errors:
                 raise self._errors[0]
             idle_samples = 0 if self._work.qsize() or self._is_computing() else idle_samples + 1
-            if idle_samples >= 3 and time.monotonic() > max(start, self._last_change) + quiet:
+            if idle_samples >= 3 and time.monotonic() > max(start, *self._changes.copy().values()) + quiet:
                 return
 
     def _is_computing(self) -> bool:

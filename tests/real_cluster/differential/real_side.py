@@ -24,6 +24,7 @@ from tests.sequences.steps import Manifest
 WIDTH, CLIENTS = 40, 8
 #: The seconds between a sequence's last command and its end. The namespace controller starts after five.
 AT_END = 8
+MOST_SKIPPED_ROUNDS = 3
 #: The API server assigns the node ports from 30000 to 30085 only on request.
 FIRST_NODE_PORT, NODE_PORTS = 30000, 86
 
@@ -50,7 +51,7 @@ class Run:
         self._node_port = FIRST_NODE_PORT + number % NODE_PORTS
         self._steps = deque(task.commands.steps)
         self._recording, self._backoff = Recording(), JobBackoff()
-        self._last_activity = time.monotonic()
+        self._last_activity, self._skipped = time.monotonic(), 0
         cluster.create_namespace(self._namespace)
 
     def advance(self) -> None:
@@ -58,6 +59,11 @@ class Run:
         objects = self._objects()
         if self._backoff.is_waiting(objects, time.monotonic()):
             return
+        # A round takes time, in which a controller's timer may expire. Some sequences never come to rest.
+        if self._cluster.seconds_at_rest(self._namespace) < self.task.quiet and self._skipped < MOST_SKIPPED_ROUNDS:
+            self._skipped += 1
+            return
+        self._skipped = 0
         self._recording.note_hashes(objects)
         if self._steps:
             self._run_command()
