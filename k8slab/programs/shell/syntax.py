@@ -51,7 +51,6 @@ def parse(script: str, dialect: str = ASH, typed: bool = False) -> Node:
     return node
 
 
-@lru_cache(maxsize=2048)
 def walk(tree: Node) -> Iterator[Node]:
     """Yield a syntax tree and every tuple in it, in the order of the text."""
     stack = [tree]
@@ -61,6 +60,7 @@ def walk(tree: Node) -> Iterator[Node]:
         stack += [child for child in reversed(node) if isinstance(child, tuple)]
 
 
+@lru_cache(maxsize=2048)
 def script(text: str, dialect: str = ASH) -> Node:
     """Parse a script up to its first invalid line, and end it with a node that reports the syntax error.
 
