@@ -17,6 +17,7 @@ from k8slab.cli.common import Commands
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
+    from k8slab.explain.analysis.findings import Diagnosis
     from k8slab.notebook.lab import Lab
 
 #: The exit codes for findings, and for an error that prevented the diagnosis.
@@ -72,6 +73,8 @@ def add(commands: Commands) -> None:
 
 def _diagnose(arguments: argparse.Namespace) -> int:
     from k8slab.explain.analysis.assumptions import on_command_line
+    from k8slab.explain.analysis.graph import Key
+    from k8slab.explain.analysis.unsimulated import Unsimulated
 
     if arguments.images and not arguments.filename:
         raise K8sLabError("--images applies only to manifests, which you name with -f FILE")
@@ -79,11 +82,13 @@ def _diagnose(arguments: argparse.Namespace) -> int:
         raise K8sLabError("name either manifests with -f FILE, or a real cluster with --context NAME")
     # Notes about the import go to standard error, so that standard output holds only the result.
     with redirect_stdout(sys.stderr):
-        lab = _from_files(arguments) if arguments.filename else _from_cluster(arguments)
+        lab, skipped = _from_files(arguments) if arguments.filename else (_from_cluster(arguments), [])
     with on_command_line():
-        found = lab.diagnose(
+        found: Diagnosis = lab.diagnose(
             arguments.target, arguments.namespace, source=arguments.source, verify=not arguments.no_verify
         )
+    if skipped:
+        found = found.listing(Unsimulated(Key("", "", kind), "kind") for kind in skipped)
     print(json.dumps(found.to_dict(), indent=2) if arguments.output == "json" else found)
     return FOUND if found.findings else 0
 
@@ -99,8 +104,8 @@ def _from_cluster(arguments: argparse.Namespace) -> Lab:
     return Lab.from_cluster(source, arguments.context, arguments.namespace)
 
 
-def _from_files(arguments: argparse.Namespace) -> Lab:
-    """Return a twin of a dump, or a new lab in which manifests have run."""
+def _from_files(arguments: argparse.Namespace) -> tuple[Lab, list[str]]:
+    """Return a twin of a dump, or a new lab in which manifests have run, and the kinds that were skipped."""
     from k8slab.notebook.demo.application import Application
     from k8slab.notebook.demo.manifests import joined
     from k8slab.notebook.lab import Lab
@@ -110,7 +115,7 @@ def _from_files(arguments: argparse.Namespace) -> Lab:
     text = joined(files)
     application = Application(text)
     if any(map(_is_dumped, application.objects)):
-        return Lab.from_cluster(text)
+        return Lab.from_cluster(text), []
     if not application.objects:
         # One syntax error hides all objects, so only the documents without objects can be at fault.
         broken = [one for one in _documents(files) if not Application(one.text).objects]
@@ -138,7 +143,7 @@ def _from_files(arguments: argparse.Namespace) -> Lab:
     if application.filled:
         print(f"Filled in these placeholders: {', '.join(application.filled)}")
     lab.run(RUN_TIME)
-    return lab
+    return lab, skipped
 
 
 def _run(lab: Lab, verb: str, manifest: str, files: list[tuple[str, str]]) -> None:

@@ -55,6 +55,7 @@ from k8slab.engine.cluster.sessions import Sessions
 from k8slab.engine.cluster.standins.field_notices import FieldNotices
 from k8slab.engine.cluster.standins.generated_secrets import Suppliers
 from k8slab.engine.cluster.standins.operators import Operators
+from k8slab.engine.cluster.standins.stored_kinds import KindWarnings
 from k8slab.engine.cluster.standins.webhooks import WebhookServers
 from k8slab.engine.cluster.topology import (
     NodeShape,
@@ -273,6 +274,7 @@ class Cluster:
         self.history._cluster = self
         self.audit = AuditLog(self.server)
         self.extensions = Extensions(self)
+        self.gate.kind_warnings = KindWarnings(self)
         self.sessions = Sessions(self)
         self.senders = Senders(self)
         self.metrics.adapter = Adapter(self)

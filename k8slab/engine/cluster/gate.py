@@ -24,7 +24,6 @@ from k8slab.base.sim.gc_tuning import seldom
 from k8slab.base.sim.journal import Entry, Journal
 from k8slab.base.sim.user_actions import ActionLog, Input, Origin, TypedCommand, UserAction
 from k8slab.engine.cluster.entry_effects import changes_by_itself, name_of, without_commands
-from k8slab.engine.cluster.standins.stored_kinds import with_warning
 from k8slab.errors import K8sLabError
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import KNOCK, Options, Request, Response
@@ -36,6 +35,7 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.observation import Observers
+    from k8slab.engine.cluster.standins.stored_kinds import KindWarnings
     from k8slab.kube.apiserver import APIServer
 
 Method = TypeVar("Method", bound=Callable[..., Any])
@@ -126,6 +126,10 @@ class Gate:
     refusals: tuple[Refusal, ...] = ()
     #: The lab's callbacks and widgets, which are notified after each input.
     observers: Observers | None = None
+    #: The source of warnings for the kinds that nothing acts on.
+    kind_warnings: KindWarnings | None = None
+    #: The groups and resources that clients other than kubectl have watched, as a learner's own controller does.
+    watched: frozenset[tuple[str, str]] = frozenset()
 
     def __init__(self, clock: Clock, server: APIServer, journal: Journal, trace: Trace) -> None:
         self.clock, self.server, self.journal, self.trace = clock, server, journal, trace
@@ -178,6 +182,8 @@ class Gate:
                 response = self._pass(request, self._new_input(None))
                 if response.code == 403:
                     self._note_refusal(dump_request(request))
+                elif request.verb == "watch" and not request.user_agent.startswith("kubectl/"):
+                    self.watched |= {(request.group, request.resource)}
                 return response
             if not waited:
                 self._await_disk()
@@ -185,7 +191,9 @@ class Gate:
             # Use the journalled form of the body, so that a replay decodes exactly the same data.
             request = msgspec.structs.replace(request, body=plain.get("body"))
             entry = self._journal("request", plain)
-            return with_warning(request, self._pass_journalled(request, self._new_input(entry)))
+            known = self.kind_warnings.before(request) if self.kind_warnings else []
+            response = self._pass_journalled(request, self._new_input(entry))
+            return self.kind_warnings.added_to(response, request, known) if self.kind_warnings else response
 
     def _has_side_effects(self, request: Request) -> bool:
         """Return whether a GET request reaches a program: in a container, or an admission webhook."""

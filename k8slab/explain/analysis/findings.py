@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.i18n import _, ngettext
 from k8slab.explain.analysis.graph import Key, key_of
+from k8slab.explain.analysis.unsimulated import Unsimulated, headline, not_tested
 
 if TYPE_CHECKING:
     from k8slab.engine.network.user_requests import UserRequest
@@ -218,33 +219,47 @@ class Diagnosis:
         findings: The causes of problems, root cause first. A healthy cluster has none.
         notes: Findings about states that only look wrong, or that will pass.
         target: The object that was examined as ``Kind/name``, or the URL. It is empty for a namespace or the cluster.
-        coverage: For a request, or if there are no findings, sentences that say what was tested and what could not be.
+        coverage: Sentences that say what was tested, and what could not be. If the diagnosis of objects has
+            findings, they only list ``not_simulated``.
+        not_simulated: What the lab does not simulate in the examined objects, each with its ``kind`` and ``name``.
     """
 
     findings: list[Finding]
     notes: list[Finding]
     target: str = ""
     coverage: tuple[str, ...] = ()
+    not_simulated: tuple[Unsimulated, ...] = ()
 
     @property
     def summary(self) -> str:
-        """The number of findings, or else that of the notes about something that does not work, as a sentence."""
+        """The headline: the number of findings, or else what does not work and what was not run."""
         if self.findings:
             return _("Problems found: {count}.").format(count=len(self.findings))
+        unknown = headline(self.not_simulated)
         if count := sum(one.is_failure for one in self.notes):
-            return ngettext(
+            failing = ngettext(
                 "{n} note describes something that does not work. That may be intended, or pass.",
                 "{n} notes describe something that does not work. That may be intended, or pass.",
                 count,
-            ).format(n=count)
-        return (
+            )
+            return f"{failing.format(n=count)} {unknown}".strip()
+        if any(one.kind == "cluster" for one in self.not_simulated):
+            return _("The objects and their status show no problem. k8slab cannot tell whether the applications work.")
+        return unknown or (
             _("No problem found with {target}.").format(target=self.target) if self.target else _("No problem found.")
         )
+
+    def listing(self, parts: Iterable[Unsimulated], position: int = 1) -> Diagnosis:
+        """Return this diagnosis with more that is not simulated. Its sentences go into `coverage` at a position."""
+        new = [one for one in dict.fromkeys(parts) if one not in self.not_simulated]
+        coverage = (*self.coverage[:position], *not_tested(new), *self.coverage[position:])
+        return Diagnosis(self.findings, self.notes, self.target, coverage, (*self.not_simulated, *new))
 
     def to_dict(self) -> dict[str, Any]:
         """Return the diagnosis as JSON data."""
         lists = {name: [one.to_dict() for one in getattr(self, name)] for name in ("findings", "notes")}
-        return {"target": self.target, **lists, "coverage": [*self.coverage]}
+        limits = {"coverage": [*self.coverage], "not_simulated": [one.to_dict() for one in self.not_simulated]}
+        return {"target": self.target, "summary": self.summary, **lists, **limits}
 
     def __str__(self) -> str:
         notes = [_("Note: {text}").format(text=" ".join((one.explanation, *one.details))) for one in self.notes]

@@ -35,6 +35,7 @@ from k8slab.kube.api.conditions import is_true
 from k8slab.programs.containers.assumptions import Knowledge, has_fixed_answers, knowledge
 from k8slab.programs.containers.command_support import programs_in
 from k8slab.programs.containers.images.notices import IGNORES
+from k8slab.programs.containers.placeholders import is_port_assumed
 from k8slab.programs.runtime import crash, node_queries, queries
 from k8slab.programs.runtime.exchange import EMPTY, OTHER, REFUSED
 
@@ -249,6 +250,20 @@ class Observer:
         # A lab that was loaded from a file has only the log of a container that was not running.
         image = found.image or self._worker(pod).kubelet.launcher.image_of(pod, found.spec, found.image_id)
         return image and knowledge(found.spec, image, found.process if found.image else None, self.cluster.images)
+
+    def started(self, pod: Pod, container: str) -> tuple[Any, Any]:
+        """Return the image and the last process of a container. Each is None if the node does not have it."""
+        found = self._container(pod, container)
+        return (found.image, found.process) if found is not None and found.image else (None, None)
+
+    def assumes_port(self, pod: Pod, port: int) -> bool:
+        """Return whether a Pod answers on a port only because the lab assumes that its program listens there."""
+        now = self.cluster.clock.now
+        running = [one for one in getattr(self._worker(pod), "containers", ()) if one.state == RUNNING and one.image]
+        listening = [one for one in running if one.process.listens(port, now)]
+        return bool(listening) and all(
+            is_port_assumed(pod, one.spec, one.image, one.process, port) for one in listening
+        )
 
     def missing_program(self, pod: Pod, container: str, command: Sequence[str]) -> str:
         """Return the first program of a command or its script that ``kubectl exec`` would not find, or ""."""

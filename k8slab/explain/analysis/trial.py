@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.network.user_requests import UserRequest
 from k8slab.errors import K8sLabError
+from k8slab.explain.analysis import assumed_ports
 from k8slab.explain.analysis.behaviour.requests import stop_loads
 from k8slab.explain.analysis.behaviour.table import CALL, Table
 from k8slab.explain.analysis.findings import EXPECTED, Finding, Fix, problems
@@ -128,6 +129,8 @@ class Trials:
 
     def _compared(self, fork: Subject, fixed: Table, finding: Finding, fix: Fix) -> Fix:
         """Return a fix that has cured the symptom with its verdict, which needs the unchanged fork."""
+        endpoints = assumed_ports.of_finding(self._now.view, fixed.view, finding)
+        fix = assumed_ports.unless_assumed(fixed.view, fix, endpoints)
         control, unchanged = self._control(fork.cluster.clock.now, finding)
         losses, is_needed = lost_data(unchanged, fixed), self._outcome(finding, unchanged) != Outcome.CURED
         # An intermittent fault also looks cured between two failures, with or without the fix.

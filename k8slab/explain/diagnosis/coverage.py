@@ -14,8 +14,9 @@ from k8slab.explain.analysis.graph import POD_SPECS, Key, key_of
 from k8slab.explain.analysis.near_misses import listed
 from k8slab.explain.analysis.observer import Observer
 from k8slab.explain.analysis.template import declared_ports, is_ready
+from k8slab.explain.analysis.unsimulated import Unsimulated
 from k8slab.explain.analysis.volumes import mounts_of
-from k8slab.explain.diagnosis.ignored_settings import ignored_settings
+from k8slab.explain.diagnosis.not_simulated import not_simulated
 from k8slab.programs.containers.images.existence import is_own
 from k8slab.programs.containers.images.reference import parse_reference
 from k8slab.programs.containers.images.state import state_of
@@ -39,11 +40,11 @@ def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
     found = [_("Tested: {tests}.").format(tests=passed) if passed else _("Tested: only the objects and their status.")]
     if not view.is_live:
         return (*found, _("Not tested: requests, logs and open ports, because the real programs do not run here."))
-    if images := table.placeholders(keys):
+    # The diagnosis lists the placeholders itself, so only the images that the user has described are left.
+    placeholders = {one.name for one in not_simulated(view, keys) if one.kind == "program"}
+    if images := [one for one in table.placeholders(keys) if one not in placeholders]:
         text = _("Not tested: the programs of {images}, which give fixed answers here and call nothing.")
         found.append(text.format(images=listed(images)))
-    if ignored := ignored_settings(view, keys):
-        found.append(_("Not tested: {names}, which k8slab does not simulate.").format(names=listed(ignored)))
     text = _("Not tested: other paths of `{name}`, which answers `/` with the status {status}.")
     refusing = {row.key: result.status for row, result in rows if result.status in (401, 403, 404)}
     proxies = {key_of(one) for one in view.proxies}
@@ -60,6 +61,22 @@ def coverage(table: Table, namespace: str | None) -> tuple[str, ...]:
         text = _("No persistent volume holds the data of {names}, so it is lost when a Pod is replaced.")
         found.append(text.format(names=listed(forgetful)))
     return (*found, *local_images(view, pods), _how_to_ask(view))
+
+
+def unsimulated_parts(table: Table, namespace: str | None) -> list[Unsimulated]:
+    """Return what the lab does not simulate in the target, the namespace or the cluster."""
+    view, keys = table.view, _examined(table, namespace)
+    if not view.is_live:
+        return [Unsimulated(Key("", "", ""), "cluster")]
+    if view.target is not None and view.target.kind != "Namespace":
+        return not_simulated(view, keys)
+    namespace = view.target.name if view.target else namespace
+    # No rule examines some kinds, such as a StorageClass or a FlowSchema.
+    others = [key for key in view.graph.objects if namespace in (None, key.namespace) and key.kind not in POD_SPECS]
+    found = not_simulated(view, (*keys, *others))
+    # The cluster's own workloads report a limit only if the user has changed a flag or a file, such as the Corefile.
+    system = [key for key in table.workloads if key.namespace == "kube-system" and namespace is None]
+    return found + [one for one in not_simulated(view, system) if one.kind == "notice" and one not in found]
 
 
 def _keeps_no_data(view: Observer, pod: Any) -> bool:
@@ -90,7 +107,7 @@ def local_images(view: Observer, pods: Iterable[Any]) -> list[str]:
 def _how_to_ask(view: Observer) -> str:
     if is_on_command_line():
         return _("If a request fails, add its URL to this command, with `--from KIND/NAME` if a Pod sends it.")
-    command = 'lab.diagnose("http://HOST/PATH")' if view.has_cells else "why http://HOST/PATH"
+    command = 'lab.diagnose("http://HOST/PATH")' if view.has_cells else "diagnose http://HOST/PATH"
     return _("If a request fails, ask about it with `{command}`.").format(command=command)
 
 

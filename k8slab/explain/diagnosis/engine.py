@@ -17,8 +17,9 @@ from k8slab.explain.analysis.observer import Observer, Subject
 from k8slab.explain.analysis.trial import Trials
 from k8slab.explain.diagnosis.complaint.causes import explain
 from k8slab.explain.diagnosis.complaint.report import Complaint, Report, reports_of, without_secrets
-from k8slab.explain.diagnosis.coverage import coverage, failed_tests
+from k8slab.explain.diagnosis.coverage import coverage, failed_tests, unsimulated_parts
 from k8slab.explain.diagnosis.ignored_settings import with_doubt
+from k8slab.explain.diagnosis.not_simulated import not_simulated
 from k8slab.explain.diagnosis.rules import RULES, examine, outages
 from k8slab.explain.diagnosis.rules.connections import errors_of
 from k8slab.explain.diagnosis.withdrawn_images import withdrawn_images
@@ -39,13 +40,15 @@ def diagnose(
         view = Observer(lab, examine)
         result = _examined(view, _resolve(lab, view, target, namespace or "default") if target else None, namespace)
         table, notes = Table(view), [*result.notes, *withdrawn_images(view)]
+        parts = unsimulated_parts(table, namespace)
         if complaint and (of_request := _of_last_request(lab, complaint, result, verify)):
-            return _joined(of_request, replace(result, notes=notes), lab, table, verify)
+            return _joined(of_request, replace(result, notes=notes), lab, table, verify).listing(parts, 2)
         if not result.findings:
             if not any(one.is_failure for one in result.notes):
                 notes += failed_tests(table, namespace)
-            return replace(result, notes=notes, coverage=coverage(table, namespace))
-        return replace(result, findings=_judged(lab, table, result.findings, namespace, verify), notes=notes)
+            return replace(result, notes=notes, coverage=coverage(table, namespace)).listing(parts)
+        findings = _judged(lab, table, result.findings, namespace, verify)
+        return replace(result, findings=findings, notes=notes).listing(parts)
 
 
 def _of_last_request(lab: Subject, complaint: Complaint, cluster: Diagnosis, verify: bool) -> Diagnosis | None:
@@ -54,14 +57,19 @@ def _of_last_request(lab: Subject, complaint: Complaint, cluster: Diagnosis, ver
         reports = reports_of(lab, complaint, cluster)
     except K8sLabError:
         return None
-    found = _of_request(complaint, reports, verify)
+    found = _of_reports(complaint, reports, verify)
     return found if any(one.request for one in (*found.findings, *found.notes)) else None
 
 
 def _of_request(complaint: Complaint, reports: list[Report], verify: bool) -> Diagnosis:
+    parts = [one for report in reports for one in not_simulated(report.view, report.path)]
+    return _of_reports(complaint, reports, verify).listing(parts, len(reports))
+
+
+def _of_reports(complaint: Complaint, reports: list[Report], verify: bool) -> Diagnosis:
     findings, notes, tried = list[Finding](), list[Finding](), list[str]()
     for report in reports:
-        found = [with_doubt(report.view, one) for one in _merged(report.found)]
+        found = [with_doubt(report.view, one, report.answering) for one in _merged(report.found)]
         findings += _judged(report.lab, Table(report.view), problems(found), None, verify)
         notes += [one for one in found if one.level != PROBLEM]
         tried.append(report.tried)

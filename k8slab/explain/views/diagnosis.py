@@ -61,7 +61,7 @@ class DiagnosisDisplay(Display, Diagnosis):
     __eq__, __hash__ = object.__eq__, object.__hash__
 
     def __init__(self, found: Diagnosis, lessons: Lessons, notice: str = "") -> None:
-        Diagnosis.__init__(self, found.findings, found.notes, found.target, found.coverage)
+        Diagnosis.__init__(self, found.findings, found.notes, found.target, found.coverage, found.not_simulated)
         text = "\n\n".join(filter(None, (str(found), notice)))
         Display.__init__(self, text, diagnosis_html(found, lessons, notice))
 

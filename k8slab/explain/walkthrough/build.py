@@ -9,6 +9,7 @@ from k8slab.explain.walkthrough.chapters import chapters_of
 from k8slab.explain.walkthrough.folding import fold
 from k8slab.explain.walkthrough.model import Walkthrough
 from k8slab.explain.walkthrough.outcome import outcome_of
+from k8slab.explain.walkthrough.placeholders import placeholder_images, with_remark
 from k8slab.explain.walkthrough.span import span_of
 from k8slab.explain.walkthrough.stopped import outages, unattended
 from k8slab.explain.walkthrough.timeline import Timeline, without_system
@@ -55,6 +56,7 @@ def walkthrough(
         return Walkthrough([], [], [*remarks, _("Nothing has happened in this time.")])
     outcome = outcome_of(cluster, span, timeline, occurrences, wording, is_whole)
     chapters = chapters_of(groups, timeline.workload)
-    entries = list(map(wording.entry, groups))
+    images = placeholder_images(cluster, occurrences, timeline.pods)
+    entries = [with_remark(wording.entry(group), images, timeline.pods) for group in groups]
     now, actions = cluster.clock.now, cluster.gate.actions.count
     return Walkthrough(entries, groups, remarks, chapters, outcome, span=span, now=now, actions=actions)

@@ -12,7 +12,7 @@ from k8slab.base.sim.waits import Wait
 from k8slab.explain.analysis.fields import field
 from k8slab.explain.walkthrough.model import FAULT, USER, Occurrence, Outcome, StuckDeletion
 from k8slab.explain.walkthrough.names import listed, objects_name
-from k8slab.explain.walkthrough.placeholders import placeholder_images
+from k8slab.explain.walkthrough.placeholders import has_probed_placeholder, placeholder_images
 from k8slab.explain.walkthrough.steps import BACK_OFFS, FAILING_PROBES, is_failure, is_open
 from k8slab.explain.walkthrough.timeline import SYSTEM
 from k8slab.explain.walkthrough.unfinished import DELETING, ORDER, TIMER, bad_end, work_left
@@ -70,6 +70,8 @@ def outcome_of(
     if images := placeholder_images(cluster, occurrences, timeline.pods):
         text = _("A placeholder ran in place of the program in {images}, so a real cluster may behave differently.")
         sentences.append(text.format(images=listed(images.values())))
+        if outcome.state == "finished" and has_probed_placeholder(images, timeline.pods):
+            sentences.append(_("A placeholder passes probes for any path, so they say nothing about the application."))
         objects += images
     return outcome._replace(text=" ".join(sentences), objects=tuple(dict.fromkeys(objects)))
 

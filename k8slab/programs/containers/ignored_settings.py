@@ -7,11 +7,12 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.base.sim.not_simulated import MAX_MESSAGE, MAX_RESULTS, NotSimulated
 from k8slab.kube.api import core_v1 as core
 from k8slab.programs.containers.catalog import facts_of
 from k8slab.programs.containers.images.declaration import Declaration, UserSettings, matches
 from k8slab.programs.containers.images.misspelled_variables import is_ignored
-from k8slab.programs.containers.images.notices import has_own_notice, is_applied, notice_lines, unread_variables
+from k8slab.programs.containers.images.notices import PREFIX, has_own_notice, is_applied, notice_lines, unread_variables
 from k8slab.programs.runtime import bitnami
 from k8slab.programs.runtime.container_arguments import split_arguments
 from k8slab.programs.runtime.dialects import SHELLS
@@ -24,6 +25,8 @@ if TYPE_CHECKING:
 _PATH = re.compile(r"[\w./-]+")
 _DESCRIPTIVE = re.compile(r"(?i)^(TZ|LANG|LC_\w+|-+v)$|(log.?|^-+)level$|log.?format$|(POD|NODE)_(NAME|NAMESPACE)$")
 """Matches the settings for logging, the locale and the Pod's identity, on which no finding depends."""
+_LIMIT = re.compile(r"not simulate|\bignores\b|no effect")
+"""Matches the lab's notices in a log that report a limit of the simulation."""
 
 
 class Ignored(NamedTuple):
@@ -52,6 +55,28 @@ def significant_settings(process: Speech) -> tuple[str, ...]:
     ignored, declared = _ignored(process, settings), settings.image.simulates or Declaration()
     variables = [name for name in ignored.variables if matches(name, declared.other_variables)]
     return (*(name for name in (*variables, *ignored.arguments) if not _DESCRIPTIVE.search(name)), *ignored.files)
+
+
+def all_settings(process: Speech) -> tuple[str, ...]:
+    """Return the names of all settings that a process's program ignores."""
+    settings = process.settings
+    if settings is None or _program_start(process, settings, process.clock.now) is None:
+        return ()
+    return tuple(name for names in _ignored(process, settings) for name in names)
+
+
+def other_notices(process: Speech) -> list[NotSimulated]:
+    """Return the limits that a script or a server has reported in its own words, such as an ignored directive."""
+    now = process.clock.now
+    # A script runs only as far as its log is read, so the log comes first.
+    logged = [line.removeprefix(PREFIX) for _at, line in process.logs(now) if line.startswith(PREFIX)]
+    found = {one.message: one for one in process.not_simulated_until(now)}
+    for message in (line[:MAX_MESSAGE] for line in logged if _LIMIT.search(line)):
+        found.setdefault(message, NotSimulated(message, "ignored"))
+    for _at, line in notices(process, now):
+        found.pop(line.removeprefix(PREFIX), None)
+        found.pop(line.removeprefix(PREFIX)[:MAX_MESSAGE], None)
+    return list(found.values())[:MAX_RESULTS]
 
 
 def _program_start(process: Speech, settings: UserSettings, until: int) -> int | None:

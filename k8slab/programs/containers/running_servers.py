@@ -33,6 +33,11 @@ class RunningServers(Execution):
         """Return the server program running at `now`, preferring the one on `port`; None if only the script runs."""
         return self._started(now, port)[0]
 
+    def serving(self, now: int, port: int) -> Program | None:
+        """Return the server program that answers on a port at `now`, or None if none does."""
+        program = self._acting(now, port)
+        return program if program is not None and (program.ports is None or port in program.ports) else None
+
     def line(self, now: int, port: int | None = None) -> tuple[str, ...]:
         """Return the command line of the server program running at `now`."""
         return tuple(self._started(now, port)[1])

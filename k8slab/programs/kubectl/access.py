@@ -89,7 +89,9 @@ class Access:
         if self.talk is not None:
             self.talk.answered(request, resource, response)
         for text in response.warnings:
-            self.warnings.add(text)
+            # A real cluster does not send the lab's own notices, so `--warnings-as-errors` must not count them.
+            if not text.startswith("k8slab: "):
+                self.warnings.add(text)
             self.warn(text)
         if response.code >= 400:
             error = ApiError.from_answer(response.code, response.body)

@@ -67,6 +67,11 @@ class Operators:
             self._addons += (IgnoredSettings(self._client, settings),)
             self._addons[-1].start()
 
+    @property
+    def addons(self) -> list[AddonSettings]:
+        """The declarations of the simulated add-ons that have started."""
+        return [each.settings for each in self._addons]
+
     def ignored_settings(self, obj: Any) -> list[str]:
         """Return the settings that would affect an object on a real cluster, and that the add-ons ignore."""
         return [name for each in self._addons for name in each.affecting(obj)]

@@ -205,15 +205,18 @@ class Launcher:
         elif has_settings(image) and not worker.static:
             program = set_up(program, container.spec, env, worker.sandbox.volumes)
         spec = container.spec
+        dropped: list[str] = []
         if imported(worker.pod, spec, kubelet.images.registry):
             spec = spec.replace(command=None, args=None)  # a placeholder runs none of the real cluster's commands
         elif (spec.command or spec.args) and not is_exact:
             spec, program = likely_start(spec, image, program, mounted(spec, worker.sandbox.volumes))
+            # The image's default command has replaced the user's, whose subcommand an API client still needs.
+            dropped = [] if spec.command or spec.args else command_line(container.spec, image, env)
         executable = (spec.command or image.entrypoint or ("",))[0]
         is_control_plane = worker.static or executable.endswith("kube-scheduler")
         is_component = is_control_plane or executable.endswith("cluster-autoscaler")
         references = self.references(worker.pod, spec, image, env)
-        words = command_line(spec, image, references) if program.client or is_component else []
+        words = (dropped or command_line(spec, image, references)) if program.client or is_component else []
         if program.client:
             files = mounted(spec, worker.sandbox.volumes)
             program = worked(program, kubelet.client, worker.pod, container, words, env, files, kubelet.addon_began)

@@ -179,9 +179,10 @@ class Table:
         return stored_data.missing(files, other.view.cluster, pods) if files else []
 
     def placeholders(self, keys: Collection[Key]) -> list[str]:
-        """Return the images of some workloads whose programs are not simulated."""
-        pods = (pod for key in keys for pod in self.workloads.get(key, ())[:1])
-        return [one.image for pod in pods for one in pod.spec.containers if self.view.is_placeholder(pod, one.name)]
+        """Return the images of some workloads whose programs give fixed answers, except those of simulated add-ons."""
+        view, pods = self.view, (pod for key in keys for pod in self.workloads.get(key, ())[:1])
+        fixed = ((pod, one) for pod in pods for one in pod.spec.containers if view.is_placeholder(pod, one.name))
+        return [one.image for pod, one in fixed if not field(view.started(pod, one.name)[0], "addon")]
 
 
 def refuses_other_pods(view: Observer, key: Key, port: int) -> bool:

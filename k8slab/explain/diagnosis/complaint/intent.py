@@ -56,6 +56,6 @@ def _as_note(view: Observer, request: UserRequest, cause: Finding) -> Finding:
     if cause.fix is not None and cause.fix.verified:
         advice = cause.fix.description
     else:
-        command = f'lab.diagnose("{request.url}")' if view.has_cells else f"why {request.url}"
+        command = f'lab.diagnose("{request.url}")' if view.has_cells else f"diagnose {request.url}"
         advice = _("If the request should work, run `{command}`.").format(command=command)
     return replace(cause, details=(*cause.details, advice)).note()

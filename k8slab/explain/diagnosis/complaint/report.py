@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
 from k8slab.base.i18n import _
 from k8slab.engine.network.external_client import Leg
-from k8slab.engine.network.user_requests import UserRequest
+from k8slab.engine.network.user_requests import NOT_CONNECTED, UserRequest
 from k8slab.errors import K8sLabError
-from k8slab.explain.analysis.behaviour.attempts import repeat
+from k8slab.explain.analysis.behaviour.attempts import repeat, send
 from k8slab.explain.analysis.findings import Diagnosis, Finding
-from k8slab.explain.analysis.graph import key_of
+from k8slab.explain.analysis.graph import Key, key_of
 from k8slab.explain.analysis.observer import Observer, Subject
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.explain.diagnosis.complaint import routing, summary
@@ -40,12 +41,19 @@ class Complaint(NamedTuple):
 
 
 class Report(NamedTuple):
-    """The findings and notes for one client, the fork in which it runs, and a sentence on what was tried."""
+    """The findings and notes for one client, the fork in which it runs, and a sentence on what was tried.
+
+    Attributes:
+        path: The routes, Services and workloads that the request passes, also before a redirect.
+        answering: Those of them that decide the response. That leaves out a workload which refuses the connection.
+    """
 
     lab: Subject
     view: Observer
     found: list[Finding]
     tried: str
+    path: tuple[Key, ...] = ()
+    answering: tuple[Key, ...] = ()
 
 
 def reports_of(lab: Subject, complaint: Complaint, cluster: Diagnosis | None) -> list[Report]:
@@ -86,7 +94,24 @@ def _report(fork: Subject, request: UserRequest, cluster: Diagnosis | None) -> R
         found = [*_on_the_path(view, attempts[0].legs), *summary.assumptions(view, attempts[0])]
     untested = [] if any(one.has_failed for one in attempts) else local_images(view, attempts[0].servers)
     tried = " ".join((summary.tried(view, request, attempts), *untested))
-    return Report(fork, view, [*(outages(view) if found else ()), *found], tried)
+    last = next((one for one in attempts if one.has_failed), attempts[0])
+    # A redirect or a link leads from the first request to the one that fails.
+    ways = [last.legs] if last.request.url == request.url else [send(view, request, 1).legs, last.legs]
+    path = tuple(key for legs in ways for key in _passed(view, legs))
+    answering = tuple(key for legs in ways for key in _passed(view, legs, only_answering=True))
+    return Report(fork, view, [*(outages(view) if found else ()), *found], tried, path, answering)
+
+
+def _passed(view: Observer, legs: tuple[Leg, ...], only_answering: bool = False) -> Iterator[Key]:
+    """Yield the routes, Services and workloads of a request's legs. A route stands for its controller."""
+    for end, leg in enumerate(legs, 1):
+        if rule := rule_before(view, legs[:end]):
+            yield key_of(rule.obj)
+        if leg.server is None or view.is_proxy(leg.server):
+            continue
+        yield from map(key_of, view.services_of(leg.server))
+        if leg.answer.status not in NOT_CONNECTED or not only_answering:
+            yield key_of(view.graph.workload(leg.server))
 
 
 def _for_any_pod(finding: Finding) -> Finding:

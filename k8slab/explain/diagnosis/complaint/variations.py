@@ -11,6 +11,7 @@ from k8slab.base.i18n import _
 from k8slab.engine.network import entry_points
 from k8slab.engine.network.localhost import WEB_PORTS
 from k8slab.engine.network.user_requests import UserRequest, bracketed
+from k8slab.explain.analysis.assumed_ports import of_attempt, unless_assumed
 from k8slab.explain.analysis.behaviour.attempts import load, repeat, with_host_header, with_url
 from k8slab.explain.analysis.findings import Fix
 from k8slab.explain.analysis.near_misses import is_mistyped
@@ -107,7 +108,7 @@ def first_working(view: Observer, variations: Iterable[Variation], failed: UserR
         advice, attempt = _("Send the request to {request}.").format(request=shown(request)), load(view, request)
         if not attempt.has_failed and not any(one.has_failed for one in repeat(view, request)):
             question = "" if is_evident else _("Is this the server that you want to reach?")
-            return with_verdict(Fix(advice, question=question), True, ())
+            return with_verdict(unless_assumed(view, Fix(advice, question=question), of_attempt(attempt)), True, ())
         if is_evident and further is None and status <= 0 < attempt.status:
             then = _("It then gets the status {status}.").format(status=attempt.status)
             further = Fix(f"{advice} {then}", tried=True)
