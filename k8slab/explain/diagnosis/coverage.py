@@ -69,7 +69,9 @@ def unsimulated_parts(table: Table, namespace: str | None) -> list[Unsimulated]:
     if not view.is_live:
         return [Unsimulated(Key("", "", ""), "cluster")]
     if view.target is not None and view.target.kind != "Namespace":
-        return not_simulated(view, keys)
+        own = not_simulated(view, [view.target])
+        # For an object without a rule, all workloads are examined, but they do not matter if nothing acts on it.
+        return own if any(one.kind == "object" for one in own) else not_simulated(view, keys)
     namespace = view.target.name if view.target else namespace
     # No rule examines some kinds, such as a StorageClass or a FlowSchema.
     others = [key for key in view.graph.objects if namespace in (None, key.namespace) and key.kind not in POD_SPECS]
