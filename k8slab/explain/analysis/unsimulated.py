@@ -121,5 +121,4 @@ def _code(names: Iterable[str]) -> str:
 
 
 def _joined(notices: Iterable[str]) -> str:
-    translated = (translate_engine(f"k8slab: {one}").removeprefix("k8slab: ") for one in dict.fromkeys(notices))
-    return _("; ").join(one.rstrip(".。") for one in translated)
+    return _("; ").join(translate_engine(one).rstrip(".。") for one in dict.fromkeys(notices))

@@ -14,7 +14,7 @@ def test_an_all_clear_names_what_was_tested_and_what_was_not():
     lab = started(deployment("web"), service("web"), caller("front", "wget -qO- http://web"), own)
     diagnosis = lab.diagnose()
     tested, untested, *_advice = diagnosis.coverage
-    assert diagnosis.summary == "No problem found." and "registry.example.com/own:1" in untested
+    assert "Deployment/own was not run" in diagnosis.summary and "registry.example.com/own:1" in untested
     assert "workloads: 3" in tested and "Service ports that answer: 1" in tested and "reached: 1" in tested
     assert "Service ports" in diagnosis.html
 
