@@ -125,7 +125,9 @@ def test_an_ignored_annotation_on_the_way_is_named():
 @thorough
 def test_the_notice_of_a_server_and_of_coredns_is_listed():
     lab = started(deployment("charts", "grafana/grafana", env={"GF_DATABASE_TYPE": "postgres"}))
-    corefile = lab.get("configmap/coredns", namespace="kube-system").data["Corefile"].replace("errors", "errors\n    minimal")
+    corefile = (
+        lab.get("configmap/coredns", namespace="kube-system").data["Corefile"].replace("errors", "errors\n    minimal")
+    )
     lab.kubectl(["patch", "cm", "coredns", "-n", "kube-system", "-p", json.dumps({"data": {"Corefile": corefile}})])
     lab.run("3m")
     text = str(lab.diagnose())
@@ -185,6 +187,8 @@ def test_a_walkthrough_says_that_a_placeholder_passes_the_probe(image, is_named)
 
 @thorough
 def test_the_command_reports_the_kinds_that_it_skipped(tmp_path, capsys):
-    (file := tmp_path / "app.yaml").write_text(KAFKA + "---\n" + json.dumps(manifest(Lab(workers=0), deployment("web"))))
+    (file := tmp_path / "app.yaml").write_text(
+        KAFKA + "---\n" + json.dumps(manifest(Lab(workers=0), deployment("web")))
+    )
     assert main(["diagnose", "-f", str(file), "--workers", "1"]) == 0
     assert capsys.readouterr().out.startswith("Objects of the kind Kafka (kafka.strimzi.io/v1beta2) were skipped.")
