@@ -22,8 +22,9 @@ from tests.sequences.steps import Manifest
 
 #: The number of sequences that share a cluster, and of kubectl processes at one time.
 WIDTH, CLIENTS = 40, 8
-#: The seconds between a sequence's last command and its end. The namespace controller starts after five.
-AT_END = 8
+#: The seconds between a sequence's last command and its end, and the same while its namespace is terminating. The
+#: namespace controller starts after 5 seconds, and looks again after half of the Pods' grace period.
+AT_END, WHILE_TERMINATING = 6, 60
 MOST_SKIPPED_ROUNDS = 3
 #: The API server assigns the node ports from 30000 to 30085 only on request.
 FIRST_NODE_PORT, NODE_PORTS = 30000, 86
@@ -67,7 +68,7 @@ class Run:
         self._recording.note_hashes(objects)
         if self._steps:
             self._run_command()
-        elif time.monotonic() > self._last_activity + AT_END:
+        elif time.monotonic() > self._last_activity + (WHILE_TERMINATING if _is_terminating(objects) else AT_END):
             self.task.done(self._recording.finish(objects, self._namespace))
             self._cluster.remove_sequence(self._namespace)
             if self.task.commands.is_exclusive:
@@ -84,6 +85,10 @@ class Run:
         process = self._cluster.kubectl(["-n", self._namespace, *shlex.split(command)], stdin)
         self._recording.answers.append(Answer(step, process.returncode, process.stdout + process.stderr))
         self._last_activity = time.monotonic()
+
+
+def _is_terminating(objects: list[Manifest]) -> bool:
+    return any(obj["kind"] == "Namespace" and "deletionTimestamp" in obj["metadata"] for obj in objects)
 
 
 def record(tasks: list[Task], clusters: int) -> None:
