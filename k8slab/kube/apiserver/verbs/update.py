@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from k8slab.base.lazy import lazy_imports
 from k8slab.errors import FieldError, bad_request, conflict, invalid, not_found, unexpected
 from k8slab.kube.api.request import Response
+from k8slab.kube.apiserver.attribution import attributed
 from k8slab.kube.apiserver.call import Call
 from k8slab.kube.apiserver.decoding import decode_object
 from k8slab.kube.apiserver.fieldmanager import accounted, carried_over
@@ -21,6 +22,8 @@ from k8slab.kube.rules.features import without_disabled
 
 with lazy_imports(globals()):
     from k8slab.kube.apiserver import effects, rules
+
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def update(call: Call) -> Response:
@@ -74,11 +77,22 @@ def update_object(call: Call, obj: Any, kv: KeyValue, must_match: bool = True) -
     if not is_admitted:
         obj = call.server.admission.admit(call, obj, old)
     obj = _prepare(call, obj, old)
+    if obj.metadata.managedFields is None and _is_first_client_side_apply(call, obj, old):
+        # The history does not name field managers, and a later server-side apply removes what this manager owns.
+        entries = attributed(call.server, old, kv.key).entries()
+        obj = replace(obj, metadata=replace(obj.metadata, managedFields=entries or ()))
     if obj.metadata.managedFields is not None:
         obj = accounted(call, obj, old)
     if not is_admitted:
         call.server.admission.validate(call, obj, old)
     return commit_update(call, obj, old, kv)
+
+
+def _is_first_client_side_apply(call: Call, obj: Any, old: Any) -> bool:
+    """Return whether a field manager adds the last-applied-configuration annotation to an untracked object."""
+    if not call.options.field_manager or old.metadata.managedFields is not None:
+        return False
+    return LAST_APPLIED in (obj.metadata.annotations or ()) and LAST_APPLIED not in (old.metadata.annotations or ())
 
 
 def check_version(call: Call, obj: Any, old: Any, must_match: bool) -> None:
