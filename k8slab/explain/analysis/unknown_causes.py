@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 
 from k8slab.base.i18n import _
-from k8slab.explain.analysis.commands import fix
 from k8slab.explain.analysis.findings import Finding
 from k8slab.explain.analysis.observer import Observer
 
@@ -19,11 +18,10 @@ def is_unexplained(finding: Finding) -> bool:
 
 
 def cannot_tell(finding: Finding, *commands: str) -> Finding:
-    """Return a finding that says that its cause is unknown, with the commands that would show it and no other fix."""
-    detail = _("k8slab cannot tell the root cause from what it has read of the cluster.")
-    names = _(", ").join(f"`{one}`" for one in commands)
-    advice = fix(_("To find the cause, run this on the real cluster: {commands}.").format(commands=names))
-    return replace(finding, lesson=UNEXPLAINED, details=(detail, *finding.details), fixes=(advice,))
+    """Return a finding without fixes that says that its cause is unknown, and which commands would show it."""
+    text = _("k8slab cannot tell the root cause from what it has read. On the real cluster, look at {commands}.")
+    detail = text.format(commands=_(", ").join(f"`{one}`" for one in commands))
+    return replace(finding, lesson=UNEXPLAINED, details=(detail, *finding.details), fixes=())
 
 
 def only_quoted(view: Observer, finding: Finding, *commands: str) -> Finding:

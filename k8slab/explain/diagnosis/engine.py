@@ -215,7 +215,17 @@ def _resolve(lab: Subject, view: Observer, target: str, namespace: str) -> Any:
 
 
 def _with_evidence(view: Observer, finding: Finding) -> Finding:
-    return replace(finding, evidence=tuple(_with_output(view, one) for one in finding.evidence))
+    evidence = [_with_output(view, one) for one in finding.evidence]
+    return replace(finding, evidence=tuple(evidence if view.is_live else (_from_status(view, one) for one in evidence)))
+
+
+def _from_status(view: Observer, evidence: Evidence) -> Evidence:
+    """Replace a real cluster's `kubectl describe` that shows nothing, for lack of Events, with the object's status."""
+    if evidence.marked or not evidence.command.startswith("kubectl describe "):
+        return evidence
+    command = evidence.command.replace(" describe ", " get ", 1)
+    messages = _with_output(view, Evidence(f"{command} -o json", ('"message": ',)))
+    return messages if messages.marked else _with_output(view, Evidence(f"{command} -o wide"))
 
 
 def _without_middle(line: str) -> str:

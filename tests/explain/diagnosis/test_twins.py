@@ -124,3 +124,9 @@ def test_what_a_dump_leaves_out_is_not_called_missing():
     lab = build({"objects": [secret], "container": variables, "steps": steps})
     found = Lab.from_cluster(lab.kubectl("get all,secrets -o json", echo=False).stdout).diagnose("deployment/web")
     assert found.findings == found.notes == []
+
+
+def test_without_events_the_status_is_quoted():
+    twin = Lab.from_cluster(dump(build(MISTAKES["memory-unit"]), "nodes,all"))
+    (evidence,) = twin.diagnose(verify=False).findings[0].evidence
+    assert "Insufficient memory" in evidence.lines[evidence.marked[0]]

@@ -42,10 +42,9 @@ def blocked(template: Template, pod: Any, container: Any, status: Any) -> list[F
     if "runAsNonRoot" in message or "non-root policy" in message:
         return [_root_user(template, pod, container)]
     if message and field(status, "state.waiting.reason", "").endswith("Error"):
-        evidence = describe(pod, "Warning", *(() if view.is_live else ["Message:"]))
-        return [
-            only_quoted(view, template.problem(template.at(container.name), _reported(message), "kubelet", evidence))
-        ]
+        quoted = template.problem(template.at(container.name), _reported(message), "kubelet", describe(pod, "Warning"))
+        named = dict.fromkeys(one.target for one in named_by(template.owner) if f"/{one.target.name}" in message)
+        return [only_quoted(view, quoted, *(kubectl("describe", key) for key in named))]
     return _volume_or_sandbox(template, pod, warnings[0]) if warnings and not view.is_new(pod, 10) else []
 
 

@@ -393,7 +393,9 @@ def _large_request(template: Template, pod: Pod, resource: str, wanted: int, cap
 def _unknown_preemption(view: Observer, pod: Pod) -> str:
     """Return a remark if Pods of a real cluster may have taken a Pod's place. The Events about that expire."""
     others = (one for one in view.graph.all("Pod") if one.spec.nodeName and one.metadata.namespace != "kube-system")
-    if view.is_live or all(field(one, "spec.priority", 0) <= field(pod, "spec.priority", 0) for one in others):
+    is_replacement = view.graph.workload(pod) is not pod
+    is_outranked = any(field(one, "spec.priority", 0) > field(pod, "spec.priority", 0) for one in others)
+    if view.is_live or not (is_replacement and is_outranked):
         return ""
     return _("Pods with a higher priority are running. k8slab cannot tell whether they have preempted this workload's.")
 
