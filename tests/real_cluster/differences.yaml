@@ -45,6 +45,11 @@ maxUnavailable of a StatefulSet in an error:
   part: '(?<="Partition":\d),"MaxUnavailable":(null|1)'
   reason: The field defaults to 1 since v1.37.
   source: Pull request 139466
+nominatedNodeName of a bound Pod:
+  only: sequences
+  lines: '^-Pod/high\.status\.nominatedNodeName = '
+  reason: Binding a Pod clears the field since v1.35.
+  source: The feature gate ClearingNominatedNodeNameAfterBinding
 externalIPs:
   lines: '^\+Warning: spec\.externalIPs is deprecated '
   reason: The field is deprecated since v1.36.

@@ -1,6 +1,6 @@
 """Fields of a Pod that need real kubelets, or nodes that no other sequence uses: probes, volumes and placement."""
 
-from tests.sequences.draft import SHELL_IMAGE, Draft
+from tests.sequences.draft import IMAGE, SHELL_IMAGE, Draft
 from tests.sequences.steps import Manifest, manifest, send
 from tests.sequences.volumes import CLAIM
 
@@ -8,7 +8,12 @@ from tests.sequences.volumes import CLAIM
 def add_runtime_fields(draft: Draft, spec: Manifest) -> None:
     """Add some of these fields to a Pod's spec, and steps that create the objects that they name."""
     container = spec["containers"][0]
-    container["resources"] = {"requests": {"cpu": draft.pick("100m", "100m", "100m", "3", "5")}}
+    # Most disruptions need Pods that run, so a missing image mostly comes later, with a rollout.
+    if draft.chance(0.8):
+        container["image"] = IMAGE
+    container["ports"] = [{"name": "http", "containerPort": 80}]
+    if draft.chance(0.9):
+        container["resources"] = {"requests": {"cpu": draft.pick("100m", "100m", "100m", "3", "5")}}
     spec["terminationGracePeriodSeconds"] = draft.pick(2, 30)
     if "Job" not in draft.kind:
         _add_probes_or_script(draft, container)

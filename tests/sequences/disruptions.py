@@ -2,8 +2,7 @@
 
 from tests.sequences.draft import IMAGE, MISSING_IMAGE, OTHER_IMAGE, Draft
 from tests.sequences.edits import FINALIZER
-from tests.sequences.policies import limit_ranges, quotas
-from tests.sequences.services import services
+from tests.sequences.services import expose_workload
 from tests.sequences.steps import Fault, Wait, manifest, patch, send
 from tests.sequences.volumes import CLAIM
 
@@ -13,8 +12,8 @@ CONTROLLERS = ("replicaset-controller", "deployment-controller", "endpointslice-
 
 def disrupt(draft: Draft) -> None:
     on_workload = [_scale, _scale, _roll_out, _roll_out, _lose_pod, _lose_pod, _autoscale, _hold_deletion, _delete]
-    on_others = [services, _restrict, _drain_with_budget, _deny_traffic, _take_volumes, _preempt]
-    on_cluster = [_taint, _drain, _fail_node, _stop_component, _fail_probe]
+    on_others = [expose_workload, _restrict, _drain_with_budget, _deny_traffic, _take_volumes, _preempt]
+    on_cluster = [_taint, _drain, _fail_node, _stop_component, _fail_probe, _fail_probe]
     draft.pick(*on_workload, *on_others, *on_cluster)(draft)
 
 
@@ -59,7 +58,12 @@ def _delete(draft: Draft) -> None:
 
 
 def _restrict(draft: Draft) -> None:
-    draft.pick(quotas, quotas, limit_ranges)(draft)
+    if draft.chance(0.3):
+        limits = [{"type": "Container", "max": {"cpu": "1"}}]
+        draft.submit(manifest("v1", "LimitRange", "range", spec={"limits": limits}))
+    else:
+        hard = draft.pick({"pods": "1"}, {"pods": "3"}, {"requests.cpu": "250m"}, {"limits.memory": "1Gi"})
+        draft.submit(manifest("v1", "ResourceQuota", "cap", spec={"hard": hard}))
     draft.pick(_scale, _roll_out, _lose_pod)(draft)
 
 

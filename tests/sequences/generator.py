@@ -11,7 +11,7 @@ from tests.sequences.jobs import use_cron_job
 from tests.sequences.nodes import nodes
 from tests.sequences.policies import budgets, config_maps, limit_ranges, priorities, quotas
 from tests.sequences.rbac import rbac
-from tests.sequences.services import services
+from tests.sequences.services import expose_workload, services
 from tests.sequences.steps import Fault, Kubectl, Step, Wait
 from tests.sequences.volumes import default_class, provisioned_volumes, static_volumes
 from tests.sequences.workloads import workload
@@ -70,10 +70,10 @@ def generate_commands(seed: int) -> Commands:
 def generate_scenario(seed: int) -> Scenario:
     """Return a seed's commands mixed with faults and waits, so that changes can overlap."""
     draft = _begin(seed, has_kubelets=True)
-    if draft.chance(0.5):
-        services(draft)
+    if draft.chance(0.6):
+        expose_workload(draft)
     draft.add(Wait("115s" if draft.kind == "CronJob" else "15s"))
-    actions = [disrupt] * draft.random.randint(2, 5)
+    actions = [disrupt] * draft.random.randint(3, 5)
     actions += [_next_action(draft) for _ in range(draft.random.randint(1, 3))]
     draft.random.shuffle(actions)
     for action in actions:

@@ -19,7 +19,7 @@ def quotas(draft: Draft) -> None:
     hard = draft.pick(
         {"pods": draft.pick("0", "2", "3")},
         {"pods": draft.pick("1", "2")},
-        {"requests.cpu": "250m" if draft.has_kubelets else "50m"},
+        {"requests.cpu": "50m"},
         {"limits.memory": "100Mi"},
         {"count/replicasets.apps": "1"},
         {"services": "0", "configmaps": "1"},

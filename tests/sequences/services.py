@@ -25,6 +25,16 @@ def services(draft: Draft) -> None:
         )
 
 
+def expose_workload(draft: Draft) -> None:
+    """Create or update a Service that has a selector, and mostly selects the workload's Pods."""
+    spec = {
+        "selector": draft.pick(*[draft.labels] * 3, {"app": "other"}),
+        "ports": [{"port": 80, "targetPort": draft.pick(80, 80, "http", "https")}],
+    }
+    extras: list[Manifest] = [{"type": "LoadBalancer"}, {"clusterIP": "None"}, {"publishNotReadyAddresses": True}]
+    draft.submit(_service("front", spec | draft.pick({}, {}, *extras)))
+
+
 def _service(name: str, spec: Manifest) -> Manifest:
     return manifest("v1", "Service", name, spec=spec)
 

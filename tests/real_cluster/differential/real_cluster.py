@@ -100,6 +100,12 @@ class RealCluster:
     def objects(self, namespace: str) -> list[Manifest]:
         return list(self._cache[namespace].copy().values())
 
+    def objects_as_read(self, namespace: str) -> list[Manifest]:
+        """Return the objects as a GET shows them. For Services, the API server changes some fields only on a read."""
+        services = self._plane.items(f"/api/v1/namespaces/{namespace}/services")
+        others = [obj for obj in self.objects(namespace) if obj["kind"] != "Service"]
+        return others + [{"apiVersion": "v1", "kind": "Service", **service} for service in services]
+
     def seconds_at_rest(self, namespace: str) -> float:
         return time.monotonic() - self._changes[namespace]
 

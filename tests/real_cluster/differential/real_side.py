@@ -69,7 +69,7 @@ class Run:
         if self._steps:
             self._run_command()
         elif time.monotonic() > self._last_activity + (WHILE_TERMINATING if _is_terminating(objects) else AT_END):
-            self.task.done(self._recording.finish(objects, self._namespace))
+            self.task.done(self._recording.finish(self._cluster.objects_as_read(self._namespace), self._namespace))
             self._cluster.remove_sequence(self._namespace)
             if self.task.commands.is_exclusive:
                 self._cluster.restore_shared_objects()
