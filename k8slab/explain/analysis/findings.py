@@ -235,7 +235,8 @@ class Diagnosis:
         """The headline: the number of findings, or else what does not work and what was not run."""
         if self.findings:
             return _("Problems found: {count}.").format(count=len(self.findings))
-        unknown = headline(self.not_simulated)
+        is_real = any(one.kind == "cluster" for one in self.not_simulated)
+        unknown = _("k8slab cannot tell whether the applications work.") if is_real else headline(self.not_simulated)
         if count := sum(one.is_failure for one in self.notes):
             failing = ngettext(
                 "{n} note describes something that does not work. That may be intended, or pass.",
@@ -243,7 +244,7 @@ class Diagnosis:
                 count,
             )
             return f"{failing.format(n=count)} {unknown}".strip()
-        if any(one.kind == "cluster" for one in self.not_simulated):
+        if is_real:
             return _("The objects and their status show no problem. k8slab cannot tell whether the applications work.")
         return unknown or (
             _("No problem found with {target}.").format(target=self.target) if self.target else _("No problem found.")
