@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable
 
-_FLAG = re.compile(r"(-[nl]|--\w+\b)=?(.*)", re.DOTALL)
+_FLAG = re.compile(r"(-[nl]|--[^=]+)=?(.*)", re.DOTALL)
 _SHORT = {"-n": "--namespace", "-l": "--selector"}
 
 
