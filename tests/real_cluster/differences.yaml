@@ -50,6 +50,12 @@ nominatedNodeName of a bound Pod:
   lines: '^-Pod/high\.status\.nominatedNodeName = '
   reason: Binding a Pod clears the field since v1.35.
   source: The feature gate ClearingNominatedNodeNameAfterBinding
+default in the row of one StorageClass:
+  only: sequences
+  command: get storageclass/
+  part: '(?<=^-NS-fast) \(default\)'
+  reason: Newer API servers mark only the effective default, and only in a list.
+  source: Pull request 135964, and printStorageClass in pkg/printers/internalversion/printers.go
 externalIPs:
   lines: '^\+Warning: spec\.externalIPs is deprecated '
   reason: The field is deprecated since v1.36.

@@ -56,9 +56,9 @@ def _restarting(draft: Draft, pod: Manifest) -> Manifest:
 
 
 def _with_policy(draft: Draft, pod: Manifest) -> Manifest:
-    _run(pod, draft.pick("exit 42", "exit 42", "exit 1"))
-    codes = {"operator": draft.pick("In", "In", "NotIn"), "values": [42]}
-    rules = [{"action": draft.pick("FailJob", "FailJob", "Count"), "onExitCodes": codes}]
+    _run(pod, draft.pick(*["exit 42"] * 5, "exit 1"))
+    codes = {"operator": draft.pick(*["In"] * 5, "NotIn"), "values": [42]}
+    rules = [{"action": draft.pick(*["FailJob"] * 5, "Count"), "onExitCodes": codes}]
     if draft.chance(0.4):
         rules.insert(0, {"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget"}]})
     return {"backoffLimit": 1, "podFailurePolicy": {"rules": rules}}

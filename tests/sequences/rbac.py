@@ -12,7 +12,8 @@ def rbac(draft: Draft) -> None:
         draft.submit(manifest("v1", "ServiceAccount", "robot"))
         _submit_role(draft)
         _submit_binding(draft)
-    draft.pick(_ask, _ask, _act, _act, _escalate, _change, _change, _use_subcommand)(draft)
+    draft.pick(_escalate, _change, _change, _use_subcommand)(draft)
+    draft.pick(_ask, _act)(draft)
 
 
 def _rule(draft: Draft) -> Manifest:
@@ -29,7 +30,7 @@ def _rule(draft: Draft) -> Manifest:
 
 def _submit_role(draft: Draft) -> None:
     rules = [_rule(draft)]
-    if draft.chance(0.5):
+    if draft.chance(0.7):
         verbs = ["get", "create", "patch", *draft.pick([], [], ["bind"], ["escalate"])]
         rules.append({"apiGroups": [GROUP], "resources": ["roles", "rolebindings"], "verbs": verbs})
     draft.submit(manifest(f"{GROUP}/v1", "Role", "access", rules=rules))
@@ -44,13 +45,13 @@ def _role_ref(draft: Draft) -> Manifest:
 def _submit_binding(draft: Draft) -> None:
     robot = {"kind": "ServiceAccount", "name": "robot", "namespace": "NS"}
     user = draft.pick({"kind": "User", "name": "NS-ada"}, {"kind": "Group", "name": "NS-team"})
-    subjects = draft.pick([robot, user], [robot, user], [robot], [user], [{"kind": "User", "name": "robot"}])
+    subjects = draft.pick(*[[robot, user]] * 6, [robot], [user], [{"kind": "User", "name": "robot"}])
     draft.submit(manifest(f"{GROUP}/v1", "RoleBinding", "grant", roleRef=_role_ref(draft), subjects=subjects))
 
 
 def _ask(draft: Draft) -> None:
     question = draft.pick(
-        f"{draft.pick('get', 'list', 'delete', 'watch')} pods",
+        *[f"{draft.pick('get', 'list', 'delete', 'watch')} pods"] * 4,
         f"{draft.pick('get', 'patch')} {draft.target}",
         "get pods --subresource=log",
         "list pods --all-namespaces",
@@ -99,7 +100,7 @@ def _change(draft: Draft) -> None:
     )
     wrong_subject = draft.pick({"kind": "user", "name": "NS-ada"}, {"kind": "ServiceAccount", "name": "Robot"})
     draft.add(
-        patch("rolebinding/grant", {"roleRef": _role_ref(draft)}),
+        *[patch("rolebinding/grant", {"roleRef": _role_ref(draft)})] * 2,
         patch("rolebinding/grant", {"subjects": draft.pick([wrong_subject], None)}),
         patch("role/access", {"rules": [wrong_rule]}),
         f"delete {draft.pick('role access', 'serviceaccount robot', 'serviceaccount default')} --wait=false",

@@ -1,7 +1,7 @@
 """Claims with a volume that was made by hand, with provisioned volumes, and with a changing default StorageClass."""
 
 from tests.sequences.draft import IMAGE, Draft
-from tests.sequences.steps import Manifest, manifest, nested, patch, send
+from tests.sequences.steps import Kubectl, Manifest, manifest, nested, patch, send
 
 #: The provisioner of the default StorageClass, `standard`.
 PROVISIONER = "k8s.io/minikube-hostpath"
@@ -30,6 +30,10 @@ def provisioned_volumes(draft: Draft) -> None:
         _submit_class(draft)
     if CLAIM_TARGET not in draft.made:
         _submit_claim(draft)
+        if draft.chance(0.5):
+            draft.add(send("apply", _reader("data")))
+    if draft.chance(0.3):
+        draft.add(_resize(draft.pick("4Gi", "5Gi")))
     elif draft.chance(0.75):
         _use_claim(draft)
     else:
@@ -87,16 +91,28 @@ def _submit_claim(draft: Draft) -> None:
     draft.submit(manifest("v1", "PersistentVolumeClaim", "data", spec=_claim_spec(draft)))
 
 
+def _volumes(claim: str) -> list[Manifest]:
+    return [{"name": "v", "persistentVolumeClaim": {"claimName": claim}}]
+
+
+def _reader(claim: str) -> Manifest:
+    spec = {"containers": [{"name": "c", "image": IMAGE}], "volumes": _volumes(claim)}
+    return manifest("v1", "Pod", "reader", spec=spec)
+
+
+def _resize(size: str) -> Kubectl:
+    return patch("pvc/data", nested("spec.resources.requests.storage", size))
+
+
 def _use_claim(draft: Draft) -> None:
-    volumes = [{"name": "v", "persistentVolumeClaim": {"claimName": draft.pick("data", "data", "data", "dta")}}]
+    claim = draft.pick("data", "data", "data", "dta")
     if draft.chance(0.2):
         draft.delete(CLAIM_TARGET)
         return
-    reader = manifest("v1", "Pod", "reader", spec={"containers": [{"name": "c", "image": IMAGE}], "volumes": volumes})
-    resize = patch("pvc/data", nested("spec.resources.requests.storage", draft.pick("2Gi", "5Gi", "1Mi")))
+    resize = _resize(draft.pick("2Gi", "5Gi", "1Mi"))
     draft.add(
-        patch(draft.target, nested(f"{draft.pod_prefix}spec.volumes", volumes)),
-        send("apply", reader),
+        patch(draft.target, nested(f"{draft.pod_prefix}spec.volumes", _volumes(claim))),
+        send("apply", _reader(claim)),
         resize,
         resize,
         patch("pvc/data", {"spec": draft.pick({"storageClassName": "standard"}, {"accessModes": ["ReadOnlyMany"]})}),
