@@ -13,6 +13,9 @@ from k8slab.kube.api.base import KubeStruct
 from k8slab.kube.api.decoding import Content, contents
 from k8slab.kube.api.wire import left_out
 
+_NEVER_EMPTY = (("PodSpec", "containers"), ("PodFailurePolicyOnExitCodesRequirement", "values"))
+"""The lists that validation refuses if they are empty. Its messages show them as `[]`, so they are not dropped."""
+
 
 def prune(cls: Any, data: dict[str, Any]) -> dict[str, Any]:
     """Return an object's data without the zero values that Go omits; the same dict if there are none."""
@@ -27,7 +30,7 @@ def prune(cls: Any, data: dict[str, Any]) -> dict[str, Any]:
         if not isinstance(value, (dict, list)):
             continue
         kept = _pruned(content, value)
-        if kept is value:
+        if kept is value or (kept is None and (cls.__name__, name) in _NEVER_EMPTY):
             continue
         changed = dict(data) if changed is None else changed
         if kept is None:

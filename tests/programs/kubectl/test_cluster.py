@@ -109,3 +109,35 @@ def test_drain_of_a_failed_node_ends():
     assert "evicting" not in lab.kubectl("drain worker-1 --skip-wait-for-delete-timeout=5", echo=False).stdout
     errors = other.kubectl("drain worker-1", echo=False).stderr
     assert "global timeout reached: 10m30s" in errors and "k8slab: the lab stopped waiting" in errors
+
+
+def test_authorization_comes_before_a_missing_scale_subresource(lab):
+    lab = lab.fork()
+    call(lab, "run solo --image=nginx")
+    call(lab, "create rolebinding read --clusterrole=view --user=ada")
+    assert 'cannot patch resource "pods/scale"' in call(lab, "scale pod/solo --replicas=1 --as=ada").stderr
+    assert "could not find the requested resource" in call(lab, "scale pod/solo --replicas=1").stderr
+
+
+def test_describe_has_no_new_replica_set_for_a_paused_change(lab):
+    lab = lab.fork()
+    call(lab, "rollout pause deployment/web")
+    call(lab, "set image deployment/web nginx=nginx:1.28")
+    assert "NewReplicaSet: <none>" in " ".join(call(lab, "describe deployment/web").stdout.split())
+
+
+def test_drain_lists_the_pods_that_outlast_its_timeout(lab):
+    lab = lab.fork()
+    call(lab, """run held --image=nginx --overrides='{"metadata": {"finalizers": ["example.com/hold"]}}'""")
+    node = lab.get("pod/held").spec.nodeName
+    errors = call(lab, f"drain {node} --pod-selector=run=held --force --timeout=4s").stderr
+    assert 'for pod "held" in namespace "default" to terminate: context deadline exceeded\npod/held\n' in errors
+
+
+def test_the_first_server_side_apply_can_cause_two_rollouts(lab):
+    lab = lab.fork()
+    manifest = call(lab, "create deployment moved --image=nginx:1.29 --port=80 --dry-run=client -o yaml").stdout
+    lab.kubectl("apply -f -", manifest, echo=False)
+    manifest = call(lab, "create deployment moved --image=nginx:1.28 --dry-run=client -o yaml").stdout
+    lab.kubectl("apply --server-side -f -", manifest, echo=False)
+    assert len(lab.list("replicasets", selector="app=moved")) == 3

@@ -1,4 +1,4 @@
-"""Answers of kubectl and the API server to a curious learner's commands, as a real control plane (v1.34.3) gave them."""
+"""Answers of kubectl and the API server to a learner's commands. The expected values are from a real control plane."""
 
 from __future__ import annotations
 
@@ -59,7 +59,9 @@ def test_the_first_server_side_apply_removes_dropped_fields(kubectl, flag, manag
 
 
 def test_the_first_server_side_apply_keeps_what_other_commands_set_on_a_components_object(session, kubectl):
-    session.client.create(from_dict(json.loads(config_map(A="1")) | {"metadata": {"name": "w", "namespace": "default"}}))
+    session.client.create(
+        from_dict(json.loads(config_map(A="1")) | {"metadata": {"name": "w", "namespace": "default"}})
+    )
     kubectl("label configmap/w before=1")
     kubectl("apply -f -", config_map(A="1", B="2"))
     kubectl("label configmap/w after=1")
@@ -127,7 +129,11 @@ def test_an_object_that_an_earlier_release_stored_with_such_a_finalizer_can_chan
         (workload("StatefulSet"), "statefulset/w", "no last revision to roll back to"),
         (workload("DaemonSet"), "daemonset/w", "no last revision to roll back to"),
         (workload("Job"), "job/w", 'no rollbacker has been implemented for "Job.batch"'),
-        (config_map(), "cm/w", 'error retrieving rollbacker for "ConfigMap", no visitor method exists for { ConfigMap}'),
+        (
+            config_map(),
+            "cm/w",
+            'error retrieving rollbacker for "ConfigMap", no visitor method exists for { ConfigMap}',
+        ),
     ],
     ids=["deployment", "statefulset", "daemonset", "job", "configmap"],
 )
@@ -195,6 +201,48 @@ def test_a_service_keeps_its_external_name_with_another_type(kubectl):
     warning = kubectl(["patch", "service/w", "-p", '{"spec": {"type": "NodePort"}}']).stderr
     assert warning == 'Warning: spec.externalName is ignored when spec.type is not "ExternalName"\n'
     assert stored(kubectl, "service/w")["spec"]["externalName"] == "example.com"
+
+
+@pytest.mark.parametrize(
+    ("before", "change", "policy", "has_node_port"),
+    [
+        ({"externalIPs": ["192.0.2.7"]}, {"type": "ExternalName", "externalName": "example.com"}, None, False),
+        ({"type": "NodePort", "externalIPs": ["192.0.2.7"]}, {"type": "ClusterIP"}, "Cluster", False),
+        ({"type": "LoadBalancer"}, {"allocateLoadBalancerNodePorts": False}, "Cluster", True),
+    ],
+)
+def test_a_changed_service_drops_only_what_it_no_longer_uses(kubectl, before, change, policy, has_node_port):
+    kubectl("create -f -", service(**before))
+    assert kubectl(["patch", "service/w", "-p", json.dumps({"spec": change})]).exit_code == 0
+    spec = stored(kubectl, "service/w")["spec"]
+    assert (spec.get("externalTrafficPolicy"), "nodePort" in spec["ports"][0]) == (policy, has_node_port)
+
+
+def test_another_cluster_ip_is_refused_before_its_range_is_checked(kubectl):
+    kubectl("create -f -", service())
+    error = kubectl(["patch", "service/w", "-p", '{"spec": {"clusterIP": "192.0.2.1"}}']).stderr
+    assert error.endswith('spec.clusterIPs[0]: Invalid value: ["192.0.2.1"]: may not change once set\n')
+
+
+def test_an_error_shows_an_empty_list_as_it_was_sent(kubectl):
+    rule = {"action": "FailJob", "onExitCodes": {"operator": "In", "values": []}}
+    error = kubectl("create -f -", workload("Job", podFailurePolicy={"rules": [rule]})).stderr
+    assert error.endswith("values: Invalid value: []: at least one value is required\n")
+    kubectl("create -f -", workload("Job"))
+    empty = workload("Job", template={"spec": {"restartPolicy": "Never", "containers": []}})
+    assert '"InitContainers":null,"Containers":[],' in kubectl("replace -f -", empty).stderr
+
+
+def test_set_serviceaccount_reports_an_unchanged_object(kubectl):
+    kubectl("create -f -", workload("Deployment"))
+    for _ in range(2):
+        assert kubectl("set serviceaccount deployment/w robot").stdout == "deployment.apps/w serviceaccount updated\n"
+
+
+def test_get_names_the_kind_only_if_it_finds_several(kubectl):
+    kubectl("create -f -", config_map())
+    assert kubectl("get configmap/w service/w --no-headers").stdout.startswith("w ")
+    assert kubectl("get configmaps,secrets --no-headers").stdout.startswith("configmap/w ")
 
 
 @pytest.mark.parametrize(

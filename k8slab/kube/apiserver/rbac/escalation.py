@@ -87,7 +87,8 @@ def _check_binding(call: Context, binding: Any) -> None:
         return
     rules = call.authorizer.role_rules(role, namespace)
     if rules is None:
-        raise not_found(f"{plural}.{GROUP}", role.name)
+        # The real API server names the request's resource here, not the role's.
+        raise not_found(call.endpoint.group_resource, role.name)
     _confirm(call, binding, rules)
 
 

@@ -99,10 +99,11 @@ def _with_families(spec: Any, name: str) -> Any:
 
 
 def _check_families(spec: Any, name: str) -> None:
+    errors = []
     if spec.ipFamilyPolicy == "RequireDualStack":
         why = "this cluster is not configured for dual-stack services"
-        raise invalid("Service", name, [FieldError.invalid("spec.ipFamilyPolicy", spec.ipFamilyPolicy, why)])
-    errors = [
+        errors.append(FieldError.invalid("spec.ipFamilyPolicy", spec.ipFamilyPolicy, why))
+    errors += [
         FieldError.invalid(f"spec.ipFamilies[{index}]", family, "not configured on this cluster")
         for index, family in enumerate(spec.ipFamilies or ())
         if family == "IPv6"
@@ -147,17 +148,21 @@ def _drop_dependent(spec: Any, before: Any) -> Any:
         changes |= {
             name: None for name in ("ipFamilies", "ipFamilyPolicy") if getattr(spec, name) == getattr(before, name)
         }
-    if needs_node_ports(before) and not needs_node_ports(spec) and _same_ports(spec, before):
+    if before.type in WITH_NODE_PORTS and spec.type not in WITH_NODE_PORTS and _same_ports(spec, before):
         changes["ports"] = tuple(port.replace(nodePort=None) for port in spec.ports or ())
     if needs_health_port(before) and not needs_health_port(spec):
         changes |= _dropped(spec, before, "healthCheckNodePort")
     if before.type == "LoadBalancer" and spec.type != "LoadBalancer":
         changes |= _dropped(spec, before, "allocateLoadBalancerNodePorts", "loadBalancerClass")
-    if before.type in WITH_NODE_PORTS and spec.type not in WITH_NODE_PORTS:
+    if _is_external(before) and not _is_external(spec):
         changes |= _dropped(spec, before, "externalTrafficPolicy")
     if before.type != "ExternalName" and spec.type == "ExternalName":
         changes |= _dropped(spec, before, "internalTrafficPolicy")
     return spec.replace(**changes) if changes else spec
+
+
+def _is_external(spec: Any) -> bool:
+    return spec.type in WITH_NODE_PORTS or (spec.type == "ClusterIP" and bool(spec.externalIPs))
 
 
 def _dropped(spec: Any, before: Any, *names: str) -> dict[str, None]:
@@ -174,7 +179,8 @@ def _allocate_address(obj: Any, allocators: ServiceAllocators, old: Any, call: C
     spec = obj.spec
     if not needs_address(spec) or spec.clusterIP == "None":
         return spec
-    if old is not None and needs_address(old.spec) and spec.clusterIP and spec.clusterIP == old.spec.clusterIP:
+    if old is not None and needs_address(old.spec):
+        # Validation refuses another address.
         return spec
     if not spec.clusterIP:
         number = allocators.next_address()

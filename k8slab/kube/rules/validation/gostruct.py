@@ -219,7 +219,7 @@ def _pod_security(spec: Any) -> Any:
 
 
 def _field(value: Any, zero: str) -> Any:
-    if value is not None and value != () and value != {}:
+    if value is not None and value != {}:
         return plain(value)
     if zero.startswith("{"):
         return {name: _field(None, inner) for name, _, inner in _tables()[zero.strip("{}")]}

@@ -55,7 +55,7 @@ def update_claim(new: PersistentVolumeClaim, old: PersistentVolumeClaim, errors:
         if getattr(before, name) in (None, "") and (name == "volumeName" or before.storageClassName is None):
             allowed = allowed.replace(**{name: getattr(spec, name)})
     if _phase(old) == "Bound":
-        allowed = _grown(allowed, spec, old, errors)
+        spec = _without_resize(spec, before, old, errors)
     if spec != allowed:
         errors.append(FieldError.forbidden("spec", f"{CLAIM_FIXED}\n{difference(allowed, spec)}"))
     immutable(spec.volumeMode, before.volumeMode, "volumeMode", errors)
@@ -65,18 +65,19 @@ def _phase(obj: PersistentVolumeClaim) -> str:
     return obj.status.phase if obj.status else ""
 
 
-def _grown(
-    allowed: PersistentVolumeClaimSpec, spec: PersistentVolumeClaimSpec, old: PersistentVolumeClaim, errors: Errors
+def _without_resize(
+    spec: PersistentVolumeClaimSpec, stored: PersistentVolumeClaimSpec, old: PersistentVolumeClaim, errors: Errors
 ) -> PersistentVolumeClaimSpec:
+    """Check the new size of a bound claim, and return its spec with the stored size and volume attributes."""
     wanted = (spec.resources.requests if spec.resources else None) or {}
     size, capacity = wanted.get("storage"), (old.status.capacity or {}).get("storage")
-    before = (allowed.resources.requests or {}).get("storage") if allowed.resources else None
+    before = (stored.resources.requests or {}).get("storage") if stored.resources else None
     if size is None:
-        return allowed
+        return spec
     if before is not None and compare(size, before) < 0 and (capacity is None or compare(size, capacity) <= 0):
         text = "field can not be less than status.capacity"
         errors.append(FieldError.forbidden("spec.resources.requests.storage", text))
-    return allowed.replace(resources=spec.resources, volumeAttributesClassName=spec.volumeAttributesClassName)
+    return spec.replace(resources=stored.resources, volumeAttributesClassName=stored.volumeAttributesClassName)
 
 
 def create_volume(obj: PersistentVolume, errors: Errors) -> None:

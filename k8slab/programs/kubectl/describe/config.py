@@ -272,7 +272,7 @@ def describe_claim(inv: Any, obj: Object) -> str:
     notes(writer, obj["metadata"].get("annotations"))
     writer.field("Finalizers", f"[{' '.join(obj['metadata'].get('finalizers') or ())}]")
     bound = bool(spec.get("volumeName"))
-    writer.field("Capacity", (status.get("capacity") or {}).get("storage", "") if bound else "")
+    writer.field("Capacity", (status.get("capacity") or {}).get("storage", "0") if bound else "")
     writer.field("Access Modes", _access_modes(status.get("accessModes")) if bound else "")
     writer.field("VolumeMode", spec.get("volumeMode", ""))
     writer.lines("Used By", _users(inv, obj))

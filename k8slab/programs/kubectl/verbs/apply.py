@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from k8slab.base.sim.clock import MILLISECOND
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.errors import ApiError
 from k8slab.kube.api.jsonpath import compact
@@ -68,6 +69,8 @@ _DUMP = (
 )
 _NOT_FATAL = "{failure}. This is non-fatal and will be retried next time you apply. Error: {message}"
 _RETRIES = 5
+_BETWEEN_APPLIES = 20 * MILLISECOND
+"""The duration of a migration's requests. Controllers act on the first apply meanwhile, as on a real cluster."""
 _DEFAULT_MANAGER = "kubectl"
 _ANNOTATION_MANAGER = "kubectl-last-applied"
 
@@ -152,7 +155,7 @@ class _Applier:
             raise CommandError(f"from {prefix}: cannot use generate name with apply")
         info.object = self.inv.recorded(info.object)
         if self.inv.flags["server-side"]:
-            self._server_side(info)
+            yield from self._server_side(info)
         else:
             yield from self._three_way(info)
 
@@ -174,7 +177,7 @@ class _Applier:
         else:
             self.structured.append(obj)
 
-    def _server_side(self, info: Info) -> None:
+    def _server_side(self, info: Info) -> Steps[None]:
         if not info.name:
             raise CommandError("resource name may not be empty")
         manager = self.inv.flags["field-manager"] if "field-manager" in self.inv.given else _DEFAULT_MANAGER
@@ -185,7 +188,7 @@ class _Applier:
                 raise CommandError(_CONFLICT.format(message=error.message)) from None
             raise
         if self.inv.dry_run == "none":
-            stored = self._migrated(info, stored, manager)
+            stored = yield from self._migrated(info, stored, manager)
         self._warn_of_deletion(stored)
         self._done(info, stored, "serverside-applied")
 
@@ -193,7 +196,7 @@ class _Applier:
         options = self.inv.write_options() | {"field_manager": manager, "field_validation": self.validation}
         return self.inv.access.patch(info.resource, info.name, info.namespace, obj, APPLY_PATCH, force=force, **options)
 
-    def _migrated(self, info: Info, stored: dict[str, Any], manager: str) -> dict[str, Any]:
+    def _migrated(self, info: Info, stored: dict[str, Any], manager: str) -> Steps[dict[str, Any]]:
         """Move the fields of client-side apply to this manager, and return the object. A failure is only a warning."""
         failure = f"failed to migrate {ANNOTATION} for Server-Side Apply"
         try:
@@ -209,6 +212,7 @@ class _Applier:
                 {"op": "replace", "path": "/metadata/resourceVersion", "value": stored["metadata"]["resourceVersion"]},
             ]
             stored = self.inv.access.patch(info.resource, info.name, info.namespace, patch, JSON_PATCH)
+            yield self.inv.pause(_BETWEEN_APPLIES)
             # The second apply removes the fields that the manifest no longer has, because the manager now owns them.
             failure = "failed to re-apply configuration after performing Server-Side Apply migration"
             return self._send_whole(info, info.object, manager, self.inv.flags["force-conflicts"])

@@ -105,14 +105,14 @@ class _Human:
     def __init__(self, inv: Any, wide: bool) -> None:
         self.inv, self.wide = inv, wide
         self.targets, self.errors = _wanted(inv)
-        resources = list(dict.fromkeys(target.resource for target in self.targets))
-        # "all" names several types even if only one of them has objects.
-        self.with_kind = inv.flags["show-kind"] or len(resources) > 1
+        self.with_kind = inv.flags["show-kind"]
 
     def run(self) -> None:
         views: list[TableView] = []
         last: Resource | None = None
         tables = [(target, self._table(target)) for target in self.targets]
+        # An empty list counts as a type, but an object that was not found does not.
+        self.with_kind |= len({target.resource for target, table in tables if table is not None}) > 1
         if self.inv.flags["sort-by"] and sum(table is not None for _, table in tables) > 1:
             # With several tables, kubectl looks for the field in the tables themselves and fails.
             raise ordering.no_field(self.inv.flags["sort-by"])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from k8slab.errors import ApiError, no_such_resource
+from k8slab.errors import ApiError
 from k8slab.kube.api import quantity
 from k8slab.kube.api.request import MERGE_PATCH
 from k8slab.programs.kubectl import builder, duration
@@ -64,8 +64,6 @@ def _scale(inv: Any, info: Info) -> Steps[None]:
     if inv.dry_run == "client":
         info.object = {**info.object, "spec": {**(info.object.get("spec") or {}), "replicas": replicas}}
         return
-    if info.resource.subresource("scale") is None and not info.resource.custom:
-        raise no_such_resource()
     access = inv.access
     if expected >= 0 or inv.flags["resource-version"]:
         scale = access.get(info.resource, info.name, info.namespace, "scale")

@@ -41,8 +41,10 @@ class _NoTemplate(CommandError):
 class _Changes:
     """A change that is applied to each object, sent as a patch and printed. One failure does not stop the others."""
 
-    def __init__(self, inv: Any, words: list[str], operation: str, failure: str = "") -> None:
+    def __init__(self, inv: Any, words: list[str], operation: str, failure: str = "", always: bool = False) -> None:
         self.inv, self.operation, self.failure = inv, operation, failure
+        self.always = always
+        """Whether an object is sent and printed even if it did not change."""
         self.infos, errors = builder.local(inv) if inv.flags["local"] else builder.live(inv, words)
         raise_all(errors)
         self.errors: list[Exception] = []
@@ -54,16 +56,13 @@ class _Changes:
             try:
                 change(changed, info)
                 changed = self.inv.recorded(changed)
-                if self._needed(changed, info):
+                if changed != info.object or self.always or self.inv.flags["local"]:
                     printer.show(self._send(info, changed))
             except CommandError as error:
                 self.errors.append(error)
             except ApiError as error:
                 self.errors.append(CommandError(f"{self.failure}{error.message}") if self.failure else error)
         self._finish()
-
-    def _needed(self, changed: Object, info: Info) -> bool:
-        return changed != info.object or self.inv.flags["local"] or info.resource.kind == "Service"
 
     def _send(self, info: Info, changed: Object) -> Object:
         inv = self.inv
@@ -267,11 +266,13 @@ def _service_account(inv: Any) -> None:
     def change(obj: Object, info: Info) -> None:
         _spec(obj, info)["serviceAccountName"] = inv.args[-1]
 
-    _Changes(inv, inv.args[:-1], "serviceaccount updated", "failed to patch ServiceAccountName ").run(change)
+    _Changes(inv, inv.args[:-1], "serviceaccount updated", "failed to patch ServiceAccountName ", always=True).run(
+        change
+    )
 
 
 def _selector(inv: Any) -> None:
-    changes = _Changes(inv, inv.args[:-1], "selector updated")
+    changes = _Changes(inv, inv.args[:-1], "selector updated", always=True)
     labels = _labels(inv.args[-1])
 
     def change(obj: Object, info: Info) -> None:
