@@ -56,6 +56,11 @@ default in the row of one StorageClass:
   part: '(?<=^-NS-fast) \(default\)'
   reason: Newer API servers mark only the effective default, and only in a list.
   source: Pull request 135964, and printStorageClass in pkg/printers/internalversion/printers.go
+reclaimPolicy of a StorageClass:
+  only: sequences
+  part: '(?<=reclaimPolicy: )(Forbidden: updates to reclaimPolicy are forbidden\.|Invalid value: "\w+": field is immutable)'
+  reason: Newer API servers word this error like those of other immutable fields.
+  source: The answer of v1.36.2 in the recording api/immutable.jsonl.xz of tests/golden
 externalIPs:
   lines: '^\+Warning: spec\.externalIPs is deprecated '
   reason: The field is deprecated since v1.36.
@@ -108,7 +113,14 @@ thresholds of a probe:
   reason: kubectl v1.37 prints them by the names of their fields.
   source: Commit 5c1c16b00 of kubernetes/kubectl
 
-# No version has changed these.
+# The lab's own limits, the set-up, stand-ins and races.
+removal of an absent label:
+  cause: lab
+  only: sequences
+  command: ^kubectl label \S+ tier-$
+  part: '(?<=\S) not(?= labeled$)'
+  reason: For an object without labels, the lab prints "labeled" as kubectl v1.34 does. Since v1.35, kubectl prints "not labeled".
+  source: Commit a2858d15e of kubernetes/kubectl
 verbose log:
   cause: lab
   only: lessons

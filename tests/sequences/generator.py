@@ -73,7 +73,7 @@ def generate_scenario(seed: int) -> Scenario:
     if draft.chance(0.6):
         expose_workload(draft)
     draft.add(Wait("115s" if draft.kind == "CronJob" else "15s"))
-    actions = [disrupt] * draft.random.randint(3, 5)
+    actions: list[Callable[[Draft], None]] = [disrupt] * draft.random.randint(3, 5)
     actions += [_next_action(draft) for _ in range(draft.random.randint(1, 3))]
     draft.random.shuffle(actions)
     for action in actions:

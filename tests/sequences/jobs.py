@@ -58,7 +58,7 @@ def _restarting(draft: Draft, pod: Manifest) -> Manifest:
 def _with_policy(draft: Draft, pod: Manifest) -> Manifest:
     _run(pod, draft.pick(*["exit 42"] * 5, "exit 1"))
     codes = {"operator": draft.pick(*["In"] * 5, "NotIn"), "values": [42]}
-    rules = [{"action": draft.pick(*["FailJob"] * 5, "Count"), "onExitCodes": codes}]
+    rules: list[Manifest] = [{"action": draft.pick(*["FailJob"] * 5, "Count"), "onExitCodes": codes}]
     if draft.chance(0.4):
         rules.insert(0, {"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget"}]})
     return {"backoffLimit": 1, "podFailurePolicy": {"rules": rules}}
@@ -113,7 +113,7 @@ def job_mistakes(draft: Draft) -> list[tuple[str, object]]:
 
 
 def cron_job_spec(draft: Draft, template: Manifest) -> Manifest:
-    spec = {
+    spec: Manifest = {
         "schedule": "* * * * *" if draft.has_kubelets else LEAP_DAY,
         "concurrencyPolicy": draft.pick("Allow", "Forbid", "Replace"),
         "jobTemplate": {"spec": job_spec(draft, template)},

@@ -68,7 +68,7 @@ def _spec(draft: Draft) -> Manifest:
         {"type": "LoadBalancer", "externalTrafficPolicy": "Local"},
         EXTERNAL_NAME,
     ]
-    spec = {"ports": [port]} | draft.pick(*variants)
+    spec: Manifest = {"ports": [port]} | draft.pick(*variants)
     if draft.chance(0.75):
         spec["selector"] = draft.pick(*[draft.labels] * 5, {"app": "other"})
     return spec
