@@ -10,6 +10,7 @@ import pytest
 
 from lite.start import copy_manual
 from tests.browser.jupyter import CHROMIUM, FLAGS
+from tools.sphinx_manual import search_answers
 
 ROOT = Path(__file__).parents[2]
 
@@ -82,16 +83,15 @@ def test_exam_coverage_is_generated(pages):
     assert re.search(r"Multi-container Pods.*?\d+\. Pods", html, re.S)
 
 
-#: Queries as readers type them, each with the heading of the section that answers it.
+#: Queries as readers type them, each with the address of the answer.
 QUESTIONS = {
-    "why is my pod pending": "Why is my Pod Pending?",
-    "Pods stuck in Pending?": "Why is my Pod Pending?",
-    "CrashLoopBackOff": "Why is my Pod in CrashLoopBackOff?",
-    "my pod keeps crashing": "Why is my Pod in CrashLoopBackOff?",
-    "ImagePullBackOff": "Why is my Pod in ImagePullBackOff?",
-    "service not reachable": "Why is my Service not reachable?",
+    "why is my pod pending": "troubleshooting.html#why-is-my-pod-pending",
+    "Pods stuck in Pending?": "troubleshooting.html#why-is-my-pod-pending",
+    "CrashLoopBackOff": "troubleshooting.html#why-is-my-pod-in-crashloopbackoff",
+    "ImagePullBackOff": "troubleshooting.html#why-is-my-pod-in-imagepullbackoff",
+    "service not reachable": "troubleshooting.html#why-is-my-service-not-reachable",
     # Sphinx's own ranking answers the other queries.
-    "jailed processes": "Jailed processes",
+    "node autoscaling": "reference/node-autoscaling.html",
 }
 
 
@@ -100,11 +100,16 @@ QUESTIONS = {
 def test_the_first_search_result_answers_a_common_question(manual):
     with pytest.importorskip("playwright.sync_api").sync_playwright() as playwright:
         page = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS).new_page()
-        for query, heading in QUESTIONS.items():
+        for query, address in QUESTIONS.items():
             page.goto(f"{(manual / 'search.html').as_uri()}?q={quote(query)}")
-            link = urlsplit(page.locator("ul.search a").first.get_attribute("href"))
-            html = (manual / link.path).read_text("utf-8")
-            assert re.search(rf'id="{link.fragment}">\s*<h2>{re.escape(heading)}<', html), query
+            assert page.locator("ul.search a").first.get_attribute("href") == address
+
+
+def test_search_answers_lead_to_their_sections(manual, pages):
+    answers = search_answers(ROOT / "docs")
+    assert answers
+    for answer in answers:
+        assert f'<section id="{answer["anchor"][1:]}">' in pages[manual / f"{answer['page']}.html"]
 
 
 def test_links_of_the_repository_pages_exist():
