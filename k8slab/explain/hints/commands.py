@@ -54,7 +54,7 @@ def without_backticks(hint: str) -> str:
 def _for_error(command: str, errors: str) -> str:
     words = command.split()
     namespace = found[0] if (found := _NAMESPACE.search(command)) else ""
-    if (found := _EXISTS.search(errors)) and found["type"] in _REPLACEABLE:
+    if (found := _EXISTS.search(errors)) and found["type"] in _REPLACEABLE and "being deleted" not in errors:
         return _(
             'This command does not change an existing object. To replace it, run "kubectl delete {type} '
             '{name}{namespace}", then run this command again.'
