@@ -196,7 +196,7 @@ def _placeholder(template: Template, obj: Any, container: Any) -> list[Finding]:
     """Find a twin's placeholder that fails. Its exit code and probe results are made up, so no rule may read them."""
     if not template.view.is_twin or not imported(obj, container, template.view.cluster.images):
         return []
-    cause = _("it is a placeholder that fails because the imported container did")
+    cause = _("its placeholder fails as the imported container did")
     found = template.problem(template.at(container.name), cause, "")
     return [cannot_tell(found, describe(obj).command, logs(obj, container.name).command)]
 

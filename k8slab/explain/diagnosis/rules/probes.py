@@ -63,7 +63,7 @@ def failing(template: Template, pod: Any, container: Any, kinds: tuple[str, ...]
     return []
 
 
-def unreported(template: Template, pod: Pod, container: Container, status: ContainerStatus) -> list[Finding]:
+def unreported(template: Template, pod: Pod, container: Any, status: ContainerStatus) -> list[Finding]:
     """Name the probe that keeps a real cluster's container from being ready, if no Event says how it fails."""
     view = template.view
     # A kubelet runs no readiness probe before the startup probe has succeeded.
