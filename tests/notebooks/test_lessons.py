@@ -118,10 +118,14 @@ def test_every_cell_can_be_run_twice_after_wrong_answers(name, shell, run_cell, 
     assert result.passed, result
 
 
+@pytest.mark.parametrize("name", NAMES)
+def test_has_short_tasks_an_opening_question_and_a_true_length(name):
+    assert structure_problems(name) == []
+
+
 @pytest.mark.thorough(keep_every=6)
 @pytest.mark.parametrize("name", NAMES)
-def test_has_short_tasks_an_opening_question_and_a_working_review(name, shell):
-    assert structure_problems(name) == []
+def test_has_a_working_review(name, shell):
     check_review(shell, COURSE.entry(name).support)
 
 
