@@ -543,7 +543,13 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: acm
             deployment(container="imagePullPolicy: Never"),
             "Loaded onto the nodes, because it is never pulled: acme/app:1",
         ),
-        (deployment("volumes: [{name: d, hostPath: {path: /data/app, type: Directory}}]"), "needs it: /data/app"),
+        (
+            deployment(
+                "volumes: [{name: d, hostPath: {path: /data/app, type: Directory}}]",
+                "volumeMounts: [{name: d, mountPath: /d}]",
+            ),
+            "needs it: /data/app",
+        ),
         (stored("provisioner: driver.longhorn.io"), "a stand-in for driver.longhorn.io"),
         (stored(ZONAL), "zone=north"),
         (deployment() + HOOKED, "configmap/later created"),

@@ -14,8 +14,8 @@ from k8slab.engine.kubelet.host.installed_files import lost_plugin
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING
+from k8slab.engine.kubelet.pod.starting import INIT_KILLED, is_too_small
 from k8slab.engine.kubelet.processes.confinement import ConfinementError, handler
-from k8slab.engine.kubelet.processes.runc import INIT_KILLED, is_too_small
 from k8slab.engine.kubelet.volumes.mounts import Mounts
 from k8slab.engine.kubelet.volumes.setup import Files, MountError, pod_limit, set_up
 from k8slab.errors import K8sLabError

@@ -16,11 +16,12 @@ from k8slab.engine.kubelet.pod.environment import ConfigError
 from k8slab.engine.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.engine.kubelet.pod.status import restarts
 from k8slab.engine.kubelet.processes.confinement import ConfinementError, confinement
-from k8slab.engine.kubelet.processes.runc import StartError as StartError
-from k8slab.engine.kubelet.processes.runc import check_settings
 from k8slab.engine.kubelet.processes.standin import chosen, user
+from k8slab.engine.kubelet.volumes.paths import mount_path
 from k8slab.engine.kubelet.volumes.setup import with_subpaths
 from k8slab.errors import ApiError
+from k8slab.kube.api import quantity
+from k8slab.kube.api.base import Quantity
 from k8slab.programs.containers.execution import EXEC_LIMIT
 from k8slab.programs.containers.images import Image, InvalidReference, Pull, PullError, parse_reference
 from k8slab.programs.containers.images.store import digest_reference
@@ -34,6 +35,7 @@ from k8slab.programs.runtime.servers import first_request
 with lazy_imports(globals()):
     from k8slab.engine.kubelet.pod import reasons
     from k8slab.engine.kubelet.pod.lifecycle import HookResult, lasting, run_hook
+    from k8slab.engine.kubelet.processes.mount_errors import check_mount_points
     from k8slab.engine.kubelet.volumes import subpaths
     from k8slab.programs.containers.pull_secrets import Credential, read
 
@@ -46,6 +48,14 @@ RETRY_FIRST, RETRY_SPREAD = 10 * SECOND, 5 * SECOND
 
 LONG_INIT = 5 * SECOND
 """An init container that runs for longer than this is recorded as holding back its Pod."""
+
+_CREATE = (
+    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
+)
+RUNC = f"{_CREATE}unable to start container process: error during container init: "
+INIT_KILLED = f"{_CREATE}unable to start container process: container init was OOM-killed (memory limit too low?)"
+INIT_MEMORY = 2**20
+"""A memory limit of this many bytes or fewer is too small for runc's own init process."""
 
 UNPUBLISHED = (
     " Elsewhere this pull fails, since no registry has the image: give it a tag other than latest, or set "
@@ -70,6 +80,15 @@ class Starting(Worker, Protocol):
 
     def begin_probes(self, container: Container) -> None:
         """Start the probes for a container's new run."""
+
+
+class StartError(Exception):
+    """Raised when the runtime cannot start a container, with the runtime's message."""
+
+
+def is_too_small(limit: Quantity | None) -> bool:
+    """Return whether a memory limit lets no process start. A limit of 0 means none."""
+    return 0 < quantity.value(limit or 0) <= INIT_MEMORY
 
 
 class Starter:
@@ -355,7 +374,7 @@ class Starter:
         identity = worker.kubelet.container_id()
         obstacle = worker.release(container.name) if container.trouble else None
         try:
-            check_settings(worker, with_subpaths(container.spec, env), _links_run(container, image))
+            _check_settings(worker, container, image, env)
             process = worker.kubelet.launcher.process(worker, container, image, env)
         except StartError as error:
             container.begin(None, identity, canonical, digest_reference(canonical, image), now)
@@ -430,6 +449,18 @@ def runs_as(worker: Worker, spec: Any, image: Image) -> Identity:
     who = identity(worker.pod, spec, user(image, worker.pod, spec), image)
     score = oom_score(worker.pod, spec, worker.kubelet.memory_capacity)
     return who._replace(oom_score=score, machine=machine_of(worker.kubelet))
+
+
+def _check_settings(worker: Worker, container: Container, image: Image, env: dict[str, str]) -> None:
+    """Raise StartError if runc refuses a container's settings, before it looks at the command."""
+    spec = container.spec
+    if spec.workingDir and not spec.workingDir.startswith("/"):
+        raise StartError(f"{_CREATE}Cwd must be an absolute path")
+    if is_too_small(container.limit("memory")):
+        raise StartError(INIT_KILLED)
+    mounts = spec.volumeMounts or ()
+    if len(mounts) > 1 or not all(map(mount_path, mounts)):
+        check_mount_points(worker, with_subpaths(spec, env), _links_run(container, image))
 
 
 def _links_run(container: Container, image: Image) -> bool:

@@ -9,8 +9,8 @@ from typing import Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.pod import termination_message
 from k8slab.engine.kubelet.pod.environment import expand
+from k8slab.engine.kubelet.pod.starting import RUNC, StartError
 from k8slab.engine.kubelet.processes.ports import clash
-from k8slab.engine.kubelet.processes.runc import RUNC, StartError, not_a_directory
 from k8slab.engine.kubelet.volumes.setup import Files, mount_points, mounted
 from k8slab.engine.kubelet.volumes.sharing import shares
 from k8slab.kube.api import core_v1 as core
@@ -32,6 +32,7 @@ from k8slab.programs.runtime.users import root_groups
 from k8slab.programs.runtime.versions import version_told
 
 with lazy_imports(globals()):
+    from k8slab.engine.kubelet.processes.mount_errors import not_a_directory
     from k8slab.programs.containers.command_support import runs_here
     from k8slab.programs.containers.images.start_command import own_command
     from k8slab.programs.shell.builtin.control import options_of

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from k8slab.base.i18n import _
-from k8slab.engine.kubelet.processes.runc import is_too_small
+from k8slab.engine.kubelet.pod.starting import is_too_small
 from k8slab.explain.analysis.commands import choice, describe, fix, guess
 from k8slab.explain.analysis.fields import matches
 from k8slab.explain.analysis.findings import Finding

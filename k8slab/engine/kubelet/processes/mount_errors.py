@@ -1,43 +1,21 @@
-"""The settings of a container that runc refuses before it runs the command, and its error messages."""
+"""The volume mounts that runc refuses when it creates a container, and its error messages."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from k8slab.engine.kubelet.pod.starting import RUNC, StartError
 from k8slab.engine.kubelet.volumes.paths import innermost, mount_path, name_in_volume
 from k8slab.engine.kubelet.volumes.setup import mount_points
-from k8slab.kube.api import quantity
 from k8slab.programs.runtime.mounts import is_within
 
 if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
     from k8slab.kube.api import core_v1 as core
-    from k8slab.kube.api.base import Quantity
-
-_CREATE = (
-    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
-)
-RUNC = f"{_CREATE}unable to start container process: error during container init: "
-INIT_KILLED = f"{_CREATE}unable to start container process: container init was OOM-killed (memory limit too low?)"
-INIT_MEMORY = 2**20
-"""A memory limit of this many bytes or fewer is too small for runc's own init process."""
 
 
-class StartError(Exception):
-    """Raised when the runtime cannot start a container, with the runtime's message."""
-
-
-def is_too_small(limit: Quantity | None) -> bool:
-    """Return whether a memory limit lets no process start. A limit of 0 means none."""
-    return 0 < quantity.value(limit or 0) <= INIT_MEMORY
-
-
-def check_settings(worker: Worker, spec: core.Container, links_run: bool) -> None:
-    """Raise StartError if runc cannot create a container. `links_run` says whether its /var/run is a link to /run."""
-    if spec.workingDir and not spec.workingDir.startswith("/"):
-        raise StartError(f"{_CREATE}Cwd must be an absolute path")
-    if spec.resources is not None and is_too_small((spec.resources.limits or {}).get("memory")):
-        raise StartError(INIT_KILLED)
+def check_mount_points(worker: Worker, spec: core.Container, links_run: bool) -> None:
+    """Raise StartError if runc cannot create a mount point. `links_run` says whether /var/run is a link to /run."""
     for mount in spec.volumeMounts or ():
         if not mount_path(mount):
             raise _mount_error(worker.pod, mount, "mountpoint is on the top of rootfs")
