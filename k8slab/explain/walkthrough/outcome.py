@@ -9,7 +9,7 @@ from k8slab.base.i18n import _
 from k8slab.base.sim.activity import ACTION, HOLD, Subject, subject_of
 from k8slab.base.sim.clock import MILLISECOND, MINUTE, SECOND
 from k8slab.base.sim.waits import Wait
-from k8slab.explain.analysis.fields import field
+from k8slab.explain.analysis.fields import condition_of, field
 from k8slab.explain.walkthrough.model import FAULT, USER, Occurrence, Outcome, StuckDeletion
 from k8slab.explain.walkthrough.names import listed, objects_name
 from k8slab.explain.walkthrough.placeholders import has_probed_placeholder, placeholder_images
@@ -187,6 +187,9 @@ class _End:
             if cluster.server.peek(resource.plural, name, namespace, group=resource.group, version=resource.version):
                 is_own = workload(subject) in own and wait.what != Wait.SCHEDULE.value.key
                 sentences[not is_own][subject] = TIMER
+        for deployment in cluster.snapshot().list("deployments"):
+            if _has_running_deadline(deployment) and deployment.metadata.namespace != SYSTEM:
+                sentences[1][subject_of(deployment)] = TIMER
         return list(_by_sentence(sentences[0])), list(_by_sentence(sentences[1]))
 
     def steady_holds(self) -> Iterator[_Finding]:
@@ -324,6 +327,12 @@ class _End:
 
 def _with_reason(sentence: str, reason: str) -> str:
     return _("{sentence} Why: {reason}.").format(sentence=sentence, reason=reason.rstrip(".")) if reason else sentence
+
+
+def _has_running_deadline(deployment: Any) -> bool:
+    """Return whether a Deployment's progress deadline runs. The controller records no wait for it."""
+    is_progressing = condition_of(deployment, "Progressing") == "True"
+    return is_progressing and condition_of(deployment, "Progressing", "reason") != "NewReplicaSetAvailable"
 
 
 def _is_steady(one: Occurrence) -> bool:
