@@ -57,7 +57,7 @@ def test_ssh_and_vi_get_full_points(scheduler_cells, warm, tmp_path):
     (tmp_path / "in").mkdir()
     for name, cells in (("solved", scheduler_cells), ("untouched", scheduler_cells[::2])):
         (tmp_path / f"in/{name}.ipynb").write_text(json.dumps(notebook(*cells, base=base)))
-    main(["grade", str(tmp_path / "in"), "--out", str(tmp_path / "out"), "--workers", "1"])
+    main(["grade", str(tmp_path / "in"), "--out", str(tmp_path / "out"), "--jobs", "1"])
     table = (tmp_path / "out/grades.csv").read_text("utf-8-sig").splitlines()
     rows = {row["student_id"]: row for row in csv.DictReader(table)}
     assert float(rows["solved"]["score"]) == float(rows["solved"]["max_score"]) > float(rows["untouched"]["score"])
