@@ -11,8 +11,11 @@ from k8slab.programs.runtime.exchange import READ_METHODS
 
 with lazy_imports(globals()):
     from k8slab.engine.cluster.faults.names import is_marked_fault
-    from k8slab.engine.cluster.sessions import BROWSED, FORWARDED
 
+FORWARDED = "forwarded"
+"""The action of a request that comes through a forwarded port."""
+BROWSED = "browsed"
+"""The action of a request from `lab.browser` to a node or a load balancer."""
 #: The kinds of entries that can be a change. The others set up a lab, or are notes.
 CHANGING_KINDS = ("request", "fault", "stream", "traffic", "metric", "image", "extension")
 
