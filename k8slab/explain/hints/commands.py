@@ -59,7 +59,9 @@ def _for_error(command: str, errors: str) -> str:
             'This command does not change an existing object. To replace it, run "kubectl delete {type} '
             '{name}{namespace}", then run this command again.'
         ).format(type=found["type"], name=found["name"], namespace=namespace)
-    if "taint" in words and "--overwrite is false" in errors and (found := _TAINT.search(command)):
+    # A "-" that stands alone is read as a taint with an empty key.
+    is_misplaced = "--overwrite is false" in errors or "invalid taint spec: ," in errors
+    if "taint" in words and is_misplaced and (found := _TAINT.search(command)):
         taint = found[0]
         return _(
             'To remove the taint, put "-" directly after it, with no space: {taint}-\n      Use --overwrite '

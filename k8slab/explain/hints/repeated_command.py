@@ -12,7 +12,9 @@ from k8slab.programs.kubectl.output import Output
 HINT = N_("Hint: You have already run this command on this cluster, so this error is harmless. You can continue.\n")
 #: The error that a command gives when its work is already done, by kubectl or helm verb.
 _DONE = {
-    **dict.fromkeys(("create", "run", "expose", "autoscale"), re.compile("already (?:exists|allocated)")),
+    **dict.fromkeys(
+        ("create", "run", "expose", "autoscale"), re.compile("^(?!.*being deleted).*already (?:exists|allocated)", re.M)
+    ),
     **dict.fromkeys(("delete", "taint"), re.compile("not found")),
     "install": re.compile("cannot reuse a name"),
 }

@@ -28,6 +28,13 @@ def test_a_misleading_result_gets_a_hint(shell, capsys, cell, hint):
     assert hint in "".join(capsys.readouterr()).partition("Hint: ")[2]
 
 
+def test_an_object_that_is_being_deleted_gets_no_advice_to_delete_it(shell, capsys):
+    shell.run_cell("kubectl delete pod orders --wait=false\nkubectl run orders --image=redis:8.2")
+    output = "".join(capsys.readouterr())
+    assert "object is being deleted" in output
+    assert "Hint" not in output
+
+
 def test_describe_with_events_gets_no_hint(shell, capsys):
     shell.run_cell("kubectl describe pod orders\nkubectl describe replicaset shop --show-events")
     output = "".join(capsys.readouterr())

@@ -68,7 +68,8 @@ def _parse(specs: list[str]) -> _Specs:
     found = _Specs()
     for spec in specs:
         if spec.endswith("-"):
-            taint = _taint_of(spec[:-1])
+            # Real kubectl refuses `key=value-`, but earlier releases accepted it, so stored answers may contain it.
+            taint = _taint_of(spec[:-1] if ":" in spec else spec[:-1].partition("=")[0])
             found.drop.append((taint["key"], taint["effect"]))
             continue
         taint = _taint_of(spec)
