@@ -57,7 +57,7 @@ def _servers(view: Observer, finding: Finding) -> Iterator[Key]:
 
 def _operated_by(view: Observer, finding: Finding) -> Iterator[Key]:
     """Yield the ignored custom resources whose operator could create what is missing, or change a finding's object."""
-    candidates = [one for one in ignored_objects(view) if hasattr(one, "content")]
+    candidates = [one for one in ignored_objects(view).values() if hasattr(one, "content")]
     if not candidates:
         return
     missing = _missing(view, finding)

@@ -33,7 +33,7 @@ def not_simulated(view: Observer, keys: Iterable[Key]) -> list[Unsimulated]:
     return list(dict.fromkeys(found))
 
 
-def ignored_objects(view: Observer) -> list[Any]:
+def ignored_objects(view: Observer) -> dict[Key, Any]:
     """Return the objects on which nothing in the lab acts, although something would on a real cluster."""
     if "ignored objects" not in view.cache:
         kinds = CustomKinds(view.cluster)
@@ -42,7 +42,8 @@ def ignored_objects(view: Observer) -> list[Any]:
         plurals = dict.fromkeys(one.group_resource for one in resources)
         objects = (obj for plural in plurals for obj in view.snapshot.list(plural))
         view.cache["ignored objects"] = {key_of(obj): obj for obj in objects if _is_written_by_user(obj)}
-    return list(view.cache["ignored objects"].values())
+    found: dict[Key, Any] = view.cache["ignored objects"]
+    return found
 
 
 def _is_written_by_user(obj: Any) -> bool:
@@ -51,7 +52,7 @@ def _is_written_by_user(obj: Any) -> bool:
 
 def _of_object(view: Observer, obj: Any) -> Iterator[Unsimulated]:
     key = key_of(obj)
-    if any(key == key_of(one) for one in ignored_objects(view) if one.kind == key.kind):
+    if key in ignored_objects(view):
         yield Unsimulated(key, "object")
         return
     yield from (Unsimulated(key, "field", path) for path in not_simulated_fields(obj))

@@ -16,7 +16,7 @@ from k8slab.explain.walkthrough.selection import main_steps
 from k8slab.notebook.demo import storage
 from k8slab.notebook.demo.application import Application
 from k8slab.notebook.demo.missing_objects import PROMISED, missing
-from k8slab.notebook.demo.stuck import told
+from k8slab.notebook.demo.stuck import placeholders_told, told
 from k8slab.notebook.lab import CommandError, Display, Lab, addons
 from k8slab.notebook.terminal.typed_paths import Composed
 from k8slab.programs.containers.images.reference import InvalidReference
@@ -205,6 +205,8 @@ def _wait(story: Story, timeout: float, tests: str) -> None:
         provide_storage(story)
     _ready(lab, timeout)
     story.line(f"All Pods are Ready after {format_duration(round((lab.now - start) * SECOND))}.")
+    if not_run := placeholders_told(lab):
+        story.line(not_run)
     if tests:
         story.line("Everything is running, so Helm's tests can start:")
         _apply(story, tests)

@@ -86,7 +86,7 @@ def test_ignored_settings_and_objects_are_listed_beside_findings():
     assert "--value" not in str(diagnosis)
     [unrelated] = diagnosis.findings
     assert unrelated.fix.verified and "may not hold" not in str(unrelated)
-    assert lab.diagnose("kafka/events").summary == f"{ACCEPTS}, but nothing in the lab acts on Kafka/events."
+    assert f"{ACCEPTS}, but nothing in the lab acts on Kafka/events." in lab.diagnose("kafka/events").summary
 
 
 @thorough

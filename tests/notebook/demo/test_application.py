@@ -570,3 +570,11 @@ def test_no_provisioner_stands_in_for_a_slip_or_for_none(name, tmp_path):
 
 def test_many_pods_have_more_workers():
     assert len(machines(deployment(replicas=400))) * 110 >= 400 + 110  # one of them will fail
+
+
+@pytest.mark.thorough
+def test_the_demo_says_which_programs_were_not_run(tmp_path, capsys):
+    path = tmp_path / "app.yaml"
+    path.write_text(SOMEWHERE.replace("image: nginx", 'image: "example/shop:1"'))
+    assert main(["demo", "-f", str(path)]) == 0
+    assert "was not run: the lab has only a placeholder" in capsys.readouterr().out
