@@ -458,8 +458,9 @@ def _check_settings(worker: Worker, container: Container, image: Image, env: dic
         raise StartError(f"{_CREATE}Cwd must be an absolute path")
     if is_too_small(container.limit("memory")):
         raise StartError(INIT_KILLED)
-    mounts = spec.volumeMounts or ()
-    if len(mounts) > 1 or not all(map(mount_path, mounts)):
+    paths = [mount_path(mount) for mount in spec.volumeMounts or ()]
+    # Only a mount at the root or inside another one can fail, and /var/run may be a link to /run.
+    if "" in paths or any(inner.startswith((f"{outer}/", f"/var{outer}/")) for outer in paths for inner in paths):
         check_mount_points(worker, with_subpaths(spec, env), _links_run(container, image))
 
 
