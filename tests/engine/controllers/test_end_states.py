@@ -119,7 +119,7 @@ def test_a_finished_pod_protects_its_claim_until_it_is_deleted():
     assert lab.get("pod/once").status.phase == "Succeeded"
     assert lab.get("pvc/data").metadata.deletionTimestamp
     lab.run("2m")
-    assert "kubectl delete pod" in str(lab.diagnose("pvc/data"))
+    assert "kubectl delete pod" in str(lab.diagnose("pvc/data", verify=False))
     assert not after("delete pod once", lab=lab).list("pvc", "default")
 
 
@@ -147,7 +147,7 @@ def test_a_budget_without_a_limit_allows_no_eviction():
     lab = after(app("Deployment"), budget)
     status = lab.get("pdb/web").status
     assert (status.currentHealthy, status.expectedPods, status.disruptionsAllowed) == (1, 0, 0)
-    assert "sets neither" in str(lab.diagnose("pdb/web"))
+    assert "sets neither" in str(lab.diagnose("pdb/web", verify=False))
 
 
 def test_a_quota_gets_back_the_node_ports_of_a_service_that_changes_its_type():

@@ -22,7 +22,7 @@ def test_a_failed_pod_is_replaced_without_a_word_of_its_own():
     assert lab.events("SuccessfulDelete") == ["Delete Pod db-0 in StatefulSet db successful"]
 
 
-def test_claims_that_go_with_their_set_are_given_to_it_once_the_pod_runs():
+def test_claims_that_go_with_their_set_are_given_to_it_without_an_event():
     lab = Lab()
     volume = {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "hostPath": {"path": "/x"}}
     lab.apply("PersistentVolume", "a", volume, api="v1")
@@ -33,6 +33,10 @@ def test_claims_that_go_with_their_set_are_given_to_it_once_the_pod_runs():
     lab.run(5)
     claim = lab.get("persistentvolumeclaims", "data-db-0")
     assert [reference.kind for reference in claim.metadata.ownerReferences] == ["StatefulSet"]
+    assert lab.events("SuccessfulUpdate") == []
+    retain = {"spec": {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Retain"}}}
+    lab.client.patch("statefulsets", "db", retain, "default")
+    lab.run(1)
     assert lab.events("SuccessfulUpdate") == ["Update Pod db-0 in StatefulSet db successful"]
 
 
