@@ -163,6 +163,13 @@ def test_a_new_service_replaces_orphaned_slices():
     assert [owner.uid for owner in piece.metadata.ownerReferences] == [lab.get("service/web").metadata.uid]
 
 
+def test_a_pod_without_the_named_port_is_described_without_a_port():
+    service = manifest("Service", "web", {"selector": {"app": "web"}, "ports": [{"port": 80, "targetPort": "http"}]})
+    lab = after(STRAY, service)
+    lines = [line.split() for line in lab.kubectl("describe service web", echo=False).stdout.splitlines()]
+    assert ["Endpoints:", lab.get("pod/stray").status.podIP] in lines
+
+
 def test_endpoints_without_addresses_have_no_mirror():
     assert not mirrors(after(SERVICE, NO_SELECTOR))
 

@@ -80,6 +80,7 @@ def format_endpoints(slices: list[Object], port_name: str) -> str:
     """Format up to three endpoints as `address:port`, followed by the number of others.
 
     Returns `<none>` if there is no EndpointSlice, and "" if the slices have no ready endpoint.
+    A slice without ports, as for a named targetPort that no Pod has, gives addresses without a port.
     """
     if not slices:
         return "<none>"
@@ -89,7 +90,10 @@ def format_endpoints(slices: list[Object], port_name: str) -> str:
         for endpoint in each.get("endpoints") or ():
             if (endpoint.get("conditions") or {}).get("ready") is False:
                 continue
-            texts += [f"{address}:{port}" for port in ports for address in endpoint.get("addresses", ())[:1]]
+            addresses = endpoint.get("addresses", ())[:1]
+            texts += (
+                [f"{address}:{port}" for port in ports for address in addresses] if each.get("ports") else addresses
+            )
     more = f" + {len(texts) - 3} more..." if len(texts) > 3 else ""
     return ",".join(texts[:3]) + more
 
