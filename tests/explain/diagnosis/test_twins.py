@@ -11,7 +11,6 @@ from k8slab.course.incidents.catalogue import bundled_faults
 from k8slab.errors import K8sLabError
 from k8slab.notebook.lab.real_cluster.inventory import RESOURCES
 from tests.explain.diagnosis.mistakes import DEBUGGING_PAGES, MISTAKES, build
-from tests.tiers import thorough_except
 
 EVERYTHING = ",".join(one.group_resource for one in RESOURCES if one.kind != "Event")
 DUMPS = ("nodes,all", "nodes,all,events", EVERYTHING, f"{EVERYTHING},events")
@@ -39,9 +38,9 @@ def is_among(finding, others):
     return any(cause(one) == cause(finding) or (one.key, one.field) == place for one in others)
 
 
-def check(lab, target=None):
+def check(lab, target=None, dumps=DUMPS):
     original = lab.diagnose(target, verify=False)
-    for kinds in DUMPS:
+    for kinds in dumps:
         text = dump(lab, kinds)
         try:
             found = Lab.from_cluster(text).diagnose(target, verify=False)
@@ -58,7 +57,12 @@ def check(lab, target=None):
         assert [line for line in quoted if line.startswith("Warning ") and line[-20:] not in messages] == []
 
 
-@pytest.mark.parametrize("name", thorough_except(["liveness-port"], MISTAKES))
+def test_a_container_that_its_probe_kills():
+    check(build(MISTAKES["liveness-port"]), dumps=DUMPS[:2])
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", MISTAKES)
 def test_a_common_mistake(name):
     check(build(MISTAKES[name]), MISTAKES[name].get("ask", "deployment/web"))
 
@@ -81,6 +85,7 @@ def test_an_incident_of_a_higher_level(seed):
     check(Incident(seed, 2 + seed % 2).lab)
 
 
+@pytest.mark.thorough(keep_every=2)
 @pytest.mark.parametrize(
     ("mistake", "probe"),
     [(SLOW_START, "startupProbe"), (MISTAKES["liveness-path"], "livenessProbe")],
