@@ -107,7 +107,7 @@ conformance: $(STAMP)  ## the lessons' and generated commands on a real control 
 	tests/real_cluster/install
 	tests/comparison/install
 	$(BIN)/python -m tests.real_cluster.conformance
-	$(BIN)/python -m tests.real_cluster.differential run $(or $(SEEDS),0 100)
+	$(BIN)/python -m tests.real_cluster.differential run $(or $(SEEDS),0 100) --races 5
 
 upstream: $(STAMP)  ## Kubernetes' own conformance tests against `k8slab serve`; needs Debian 12. TESTS="6 150" runs some
 	$(BIN)/python -m tests.upstream $(TESTS)

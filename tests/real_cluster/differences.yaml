@@ -144,6 +144,12 @@ description of a Pod:
   command: ^kubectl describe pod/
   lines: '^.(Container ID|Image ID|State|Last State|Started|Finished|Reason|Message|Exit Code|Restart Count|Type Status|PodReadyToStartContainers|Initialized)\b'
   reason: The stand-in for kubelets writes only a part of a container's status, and only the conditions for readiness.
+address of a Pod's node:
+  cause: stand-in
+  only: sequences
+  command: ^kubectl describe pod/
+  part: '(?<=^\+Node: WORKER/)[\d.]+$'
+  reason: The nodes of the stand-in for kubelets have no IP addresses.
 generation of an EndpointSlice:
   cause: race
   only: sequences

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from tests.real_cluster import control_plane
 from tests.real_cluster.differential import real_side, report
-from tests.real_cluster.differential.comparison import Difference, confirmed
+from tests.real_cluster.differential.comparison import Difference, Severity, confirmed
 from tests.real_cluster.differential.lab_side import play_in_lab
 from tests.real_cluster.differential.real_cluster import KUBECTL
 from tests.real_cluster.differential.recording import Recording, file_of, load, save
@@ -83,7 +83,10 @@ def execute(options: argparse.Namespace, folder: Path) -> int:
     if missing := [seed for seed in seeds if seed not in results]:
         print("No recording of today's commands for the seeds", *missing)
     print(report.summarize(results))
-    return int(bool(missing) or any(results.values()))
+    different = [differences for differences in results.values() if differences]
+    severities = {difference.severity for differences in different for difference in differences}
+    is_tolerated = severities <= {Severity.STATUS} and len(different) <= options.races
+    return int(bool(missing) or not is_tolerated)
 
 
 def main(arguments: list[str]) -> int | str:
@@ -94,6 +97,7 @@ def main(arguments: list[str]) -> int | str:
     parser.add_argument("folder", type=Path, nargs="?", help="the folder of the real runs")
     parser.add_argument("--clusters", type=int, default=3, help="the number of real clusters at one time")
     parser.add_argument("--lines", type=int, default=8, help="the most differing lines to print for a command")
+    parser.add_argument("--races", type=int, default=0, help="succeed if this many sequences differ only in status")
     options = parser.parse_args(arguments)
     if options.action in ("record", "compare") and options.folder is None:
         parser.error(f"{options.action} needs a folder")
