@@ -51,10 +51,9 @@ class ExpandController(Controller):
         if volume is None or not belong_together(claim, volume):
             return None
         if quantity.compare(wanted_size(claim), given_size(claim)) > 0:
-            kind = "Normal" if volume.spec.csi is not None else "Warning"
             if volume.spec.csi is None:
                 self.hold(claim, NO_RESIZER.on(claim, volume=volume, message=WAITING), wanted_size(claim))
-            self.recorder.event(claim, kind, "ExternalExpanding", WAITING)
+            self.recorder.event(claim, "Normal", "ExternalExpanding", WAITING)
         return None
 
 

@@ -33,7 +33,7 @@ _RECORDED = frozenset(
 #: The reasons of the warning Events that a controller also records as a hold.
 _HELD = frozenset(
     """
-    ExternalExpanding FailedAttachVolume FailedBinding FailedResourceClaimCreation ProvisioningFailed VolumeFailedDelete
+    FailedAttachVolume FailedBinding FailedResourceClaimCreation ProvisioningFailed VolumeFailedDelete
     VolumeMismatch VolumeModifyFailed
     AllocationFailed AmbiguousSelector CalculateExpectedPodCountFailed FailedGetContainerResourceMetric
     FailedGetExternalMetric FailedGetObjectMetric FailedGetPodsMetric FailedGetResourceMetric FailedGetScale

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import product
 from typing import Any
 
 KNOWN_VERBS = (
@@ -12,14 +13,13 @@ KNOWN_VERBS = (
 
 
 def policy_rows(rules: list[dict[str, Any]], urls: list[dict[str, Any]]) -> list[list[str]]:
-    """Return one row per resource and per URL, sorted as in kubectl. The verbs of each resource are merged."""
+    """Return one row per resource, name and URL, sorted as in kubectl. The verbs of each resource are merged."""
     verbs: dict[tuple[str, str, str], list[str]] = {}
     for rule in rules:
-        names = bracket(rule.get("resourceNames"))
-        for group in rule.get("apiGroups") or [""]:
-            for resource in rule.get("resources") or ():
-                known = verbs.setdefault((group, resource, names), [])
-                known += [verb for verb in rule.get("verbs") or () if verb not in known]
+        each_name = [bracket([name]) for name in rule.get("resourceNames") or ()] or ["[]"]
+        for key in product(rule.get("apiGroups") or [""], rule.get("resources") or (), each_name):
+            known = verbs.setdefault(key, [])
+            known += [verb for verb in rule.get("verbs") or () if verb not in known]
     keyed = []
     for (group, resource, names), allowed in verbs.items():
         name = f"{resource}.{group}" if group else resource

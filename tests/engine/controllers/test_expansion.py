@@ -125,7 +125,7 @@ def test_a_directory_is_grown_by_nobody(lab):
     lab.run("5m")
     assert state(lab, "directory") == ("1Gi", None, [])
     (event,) = [e for e in lab.list("events") if e.reason == "ExternalExpanding"]
-    assert (event.type, event.message) == ("Warning", "waiting for an external controller to expand this PVC")
+    assert (event.type, event.message) == ("Normal", "waiting for an external controller to expand this PVC")
 
 
 def test_what_must_not_grow_or_shrink_is_refused(lab):

@@ -75,6 +75,8 @@ class Runtime:
         subject, latest = subject_of(pod), {}
         created = self._past.created(subject, moment.revision)
         for one in self._activities.get(subject, ()):
+            if _is_about_namesake(one, pod):
+                continue
             is_later = one.revision == moment.revision and self._steps.get(id(one.details), 0) > moment.index
             if created <= one.revision <= moment.revision and booted <= one.time <= moment.time and not is_later:
                 latest[(one.decision.values if one.decision and one.what == HOLD else one.details)["container"]] = one
@@ -105,6 +107,12 @@ class Runtime:
             is_several = len(inits) + len(pod.spec.containers) > 1
             name = self._past.privacy.text(spec.name)
             yield found._replace(text=f"{name}: {found.text}") if is_several else found
+
+
+def _is_about_namesake(one: Activity, pod: Any) -> bool:
+    """Return whether a step concerns another Pod of the same name, which may still stop after a forced deletion."""
+    about = one.decision.object if one.decision else None
+    return isinstance(about, type(pod)) and about.metadata.uid != pod.metadata.uid
 
 
 def _failure(one: Activity) -> str:

@@ -27,7 +27,7 @@ def reconstructed_and_real(lab):
     return reconstructed, real
 
 
-@pytest.mark.parametrize("seed", thorough_except(range(2), range(100)))
+@pytest.mark.parametrize("seed", thorough_except((0, 1, 80), range(100)))
 def test_the_containers_that_are_drawn_as_running_do_run(seed):
     sequence = Sequence(seed)
     for _ in sequence.play():

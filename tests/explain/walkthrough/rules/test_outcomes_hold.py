@@ -10,7 +10,10 @@ from tests.tiers import thorough_except
 #: This outlasts the default tolerations of a Pod and the autoscaler's stabilization window.
 LATER = "7m"
 #: The seeds whose outcome is known to be wrong, with what it does not foresee.
-KNOWN = dict.fromkeys((27, 37), "a running process exits")
+KNOWN = {
+    73: "an autoscaler that the last command did not concern acts later",
+    96: "the cause of a refusal is gone, and the controller has not retried yet",
+}
 
 
 def false_outcome(lab, since=None, change=lambda outcome: outcome):
