@@ -47,7 +47,7 @@ _ADVICE = {
     Cause.HELD_UNDECIDED: "warning: {text} {report} says what to decide.",
     Cause.HELD_DOUBT: "warning: {text} Settle them in {logins} and regrade, or add --include-doubtful.",
     Cause.NO_SYSTEM: (
-        "{text} Send each learner the files in {feedback} that begin with their name. The points are in {table}."
+        "{text} Send each learner the files in {feedback} that begin with their ID. The points are in {table}."
     ),
     Cause.GROUP_FEEDBACK: "warning: {text} Upload their pages from {feedback} by hand.",
     Cause.UNSENT: "warning: {text} Send them their pages from the folder `feedback` yourself.",
