@@ -17,7 +17,7 @@ def placeholders_told(lab: Lab) -> str:
     from k8slab.explain.diagnosis.not_simulated import not_simulated
 
     with lab.lock:
-        view = Observer(lab)  # type: ignore[arg-type]
+        view = Observer(lab)
         keys = [key for key in view.graph.objects if key.kind in POD_SPECS and key.namespace != "kube-system"]
         return headline(not_simulated(view, keys))
 
