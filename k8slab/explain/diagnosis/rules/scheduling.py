@@ -394,10 +394,11 @@ def _unknown_preemption(view: Observer, pod: Pod) -> str:
     """Return a remark if Pods of a real cluster may have taken a Pod's place. The Events about that expire."""
     others = (one for one in view.graph.all("Pod") if one.spec.nodeName and one.metadata.namespace != "kube-system")
     is_replacement = view.graph.workload(pod) is not pod
-    is_outranked = any(field(one, "spec.priority", 0) > field(pod, "spec.priority", 0) for one in others)
+    # A new default priority can make the replacement of a victim the equal of its preemptor.
+    is_outranked = any(field(one, "spec.priority", 0) >= max(field(pod, "spec.priority", 0), 1) for one in others)
     if view.is_live or not (is_replacement and is_outranked):
         return ""
-    return _("Pods with a higher priority are running. k8slab cannot tell whether they have preempted this workload's.")
+    return _("Pods with a PriorityClass are running. k8slab cannot tell whether they have preempted this workload's.")
 
 
 def _with_smaller_unit(resource: str, request: int) -> int:
