@@ -41,6 +41,8 @@ def other_sender(actor: str, request: Request) -> str:
 
 def is_routine(request: Request, code: int) -> bool:
     """Return whether components get this error in normal operation, or because of an outage that is recorded itself."""
+    if code == 404 and request.resource.endswith("rolebindings") and request.verb in ("create", "update", "patch"):
+        return False  # The binding's role may be missing, and only the error's own decision says so.
     is_background = request.resource in ("events", "leases") or request.subresource == "status"
     return is_background or code in (404, 409) or (request.verb in _READS and code != 403)
 

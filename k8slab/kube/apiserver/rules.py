@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.decisions import N_, Decision, Field, Flag, Rule
-from k8slab.kube.apiserver.rbac import reasons
 
 if TYPE_CHECKING:
     from k8slab.errors import ApiError, FieldError
@@ -21,7 +20,6 @@ if TYPE_CHECKING:
 _PLAIN_PATH = re.compile(r"\w+(\.\w+|\[\d+\])*")
 #: The fields whose values a walkthrough never shows.
 _CONFIDENTIAL = frozenset({"env", "command", "args", "data", "stringData", "binaryData"})
-_ROLES = {"roles": "Role", "clusterroles": "ClusterRole"}
 _OWN_RESOURCES = Field("{part}.resources", of="sent")
 
 NOT_VALID = Rule("apiserver/not-valid", N_("validation rejects the field {path}: {detail}"), {"value": Field("{path}")})
@@ -294,8 +292,6 @@ def from_status(request: Request, status: dict[str, Any]) -> Decision | None:
         return EXISTS.on(None, taken=details["name"])
     if reason == "NotFound" and details.get("kind") == "namespaces":
         return NO_NAMESPACE.on(None, namespace=details.get("name"))
-    if reason == "NotFound" and request.resource.endswith("rolebindings") and details.get("kind") in _ROLES:
-        return reasons.BINDS_MISSING_ROLE.on(None, kind=_ROLES[details["kind"]], missing=details.get("name"))
     if reason == "BadRequest" and (unknown := re.findall(r'unknown field "([^"]+)"', status.get("message") or "")):
         return UNKNOWN_FIELD.on(None, paths=tuple(unknown))
     if reason == "Conflict" and request.verb in ("update", "patch"):

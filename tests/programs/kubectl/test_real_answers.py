@@ -263,6 +263,14 @@ def test_describe(kubectl, obj, line):
     assert line in [" ".join(each.split()) for each in kubectl("describe -f -", obj).stdout.splitlines()]
 
 
+def test_describe_shows_bare_addresses_for_a_slice_without_ports(kubectl):
+    kubectl("create -f -", service())
+    endpoints = [{"addresses": ["10.244.0.98"]}]
+    kubectl("create -f -", manifest("discovery.k8s.io/v1", "EndpointSlice", addressType="IPv4", endpoints=endpoints))
+    kubectl("label endpointslice/w kubernetes.io/service-name=w")
+    assert "Endpoints: 10.244.0.98 Session" in " ".join(kubectl("describe service/w").stdout.split())
+
+
 def test_describe_lists_replica_sets_only_if_there_are_some(kubectl):
     kubectl("create -f -", workload("Deployment"))
     assert "ReplicaSet" not in kubectl("describe deployment/w").stdout

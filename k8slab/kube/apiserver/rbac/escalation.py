@@ -88,7 +88,8 @@ def _check_binding(call: Context, binding: Any) -> None:
     rules = call.authorizer.role_rules(role, namespace)
     if rules is None:
         # The real API server names the request's resource here, not the role's.
-        raise not_found(call.endpoint.group_resource, role.name)
+        error = not_found(call.endpoint.group_resource, role.name)
+        raise because(error, reasons.BINDS_MISSING_ROLE.on(None, kind=role.kind, missing=role.name))
     _confirm(call, binding, rules)
 
 
