@@ -17,8 +17,8 @@ FORMAT = 2
 #: The layout of a saved lab that has binary content (`binary_content.py`). Any other keeps `FORMAT`.
 CONTENT_FORMAT = 3
 #: Increases whenever a seed's history changes. `tools/raise_simulation.py` detects that with a digest of sample labs.
-SIMULATION = 19
-HISTORY = "cd207f257d994c0d"
+SIMULATION = 20
+HISTORY = "9183cb6ea236462b"
 #: The kind of a saved lab's first line.
 KIND = "lab"
 
