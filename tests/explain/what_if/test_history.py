@@ -47,6 +47,8 @@ def test_the_unchanged_value_gives_the_same_history(seed):
     lab, digest = sequence.lab, sequence.lab.history.digest()
     (node,) = (one for one in lab.list("nodes") if one.metadata.name == "control-plane-1")
     assert lab.what_if("node/control-plane-1", "metadata.labels", dict(node.metadata.labels)).history.digest() == digest
+    if all(f'"{policy}"' in " ".join(sequence.steps) for policy in ("Never", "OnFailure")):
+        return  # The sequence itself changes the policy, so no value leaves all its requests unchanged.
     decided = [one for entry in lab.walkthrough("0s") for one in entry.decided_by if one.field == "spec.restartPolicy"]
     for one in decided[:1]:
         assert lab.what_if(*one, since=0).history.digest() == digest

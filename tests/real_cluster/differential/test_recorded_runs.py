@@ -24,6 +24,7 @@ SHORT, WITH_PODS = 56, 115
 OUTCOMES = (
     "BackoffLimitExceeded",
     "FailedIndexes",
+    '"reason":"PodFailurePolicy"',
     "cronjob-scheduled-timestamp",
     "Deleted job",
     "attempting to grant RBAC permissions",
