@@ -6,7 +6,7 @@ from typing import Any
 
 from k8slab.engine.controllers.endpointslice.plan import Plan
 from k8slab.kube.api.discovery_v1 import Endpoint, EndpointPort, EndpointSlice
-from k8slab.kube.api.meta_v1 import ObjectMeta
+from k8slab.kube.api.meta_v1 import ObjectMeta, OwnerReference
 
 PORTS = (EndpointPort(name="", port=80, protocol="TCP"),)
 
@@ -20,9 +20,9 @@ class Owner:
 
 def piece(name: str, first: int, count: int) -> EndpointSlice:
     endpoints = tuple(Endpoint(addresses=(f"10.0.0.{number}",)) for number in range(first, first + count))
-    return EndpointSlice(
-        metadata=ObjectMeta(name=name, labels={}), addressType="IPv4", ports=PORTS, endpoints=endpoints
-    )
+    owner = OwnerReference(apiVersion="v1", kind="Service", name="web", uid=Owner.metadata.uid)
+    metadata = ObjectMeta(name=name, labels={}, ownerReferences=(owner,))
+    return EndpointSlice(metadata=metadata, addressType="IPv4", ports=PORTS, endpoints=endpoints)
 
 
 def plan(existing: list[EndpointSlice], numbers: range) -> Any:
