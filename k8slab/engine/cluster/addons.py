@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.kubernetes_version import retagged
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.controllers.daemonset import placement
-from k8slab.engine.controllers.daemonset.daemonset import GENERATION_LABEL, HASH_LABEL
+from k8slab.engine.controllers.daemonset.updating import GENERATION_LABEL, HASH_LABEL
 from k8slab.engine.controllers.deployment import revisions
 from k8slab.engine.controllers.pods import pod_from_template
 from k8slab.engine.controllers.templatehash import template_hash
