@@ -18,7 +18,7 @@ from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Host
 from k8slab.engine.kubelet.node import NodeSpec, administrators_labels, node_object, node_status, well_known_labels
 from k8slab.engine.kubelet.volumes import csinode
-from k8slab.errors import ApiError
+from k8slab.errors import ApiError, aggregate
 from k8slab.kube.api import coordination_v1 as coordination
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api.meta_v1 import ObjectMeta, OwnerReference
@@ -472,7 +472,7 @@ class Heartbeat:
         problems = [*self.kubelet.troubles(), *(() if self.ready else (NETWORK_NOT_READY,))]
         if not problems:
             return self._condition("Ready", True, "KubeletReady", "kubelet is posting ready status")
-        text = problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]"
+        text = aggregate(problems)
         return self._condition("Ready", False, "KubeletNotReady", text)
 
     def _pressured(self, type_: str, good: str, bad: str, words: str) -> core.NodeCondition:

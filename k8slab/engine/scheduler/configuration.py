@@ -15,7 +15,7 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.scheduler.framework import EXTENSION_POINTS, Plugin, implements
 from k8slab.engine.scheduler.plugins import DEFAULT_PLUGINS, REGISTRY
-from k8slab.errors import K8sLabError
+from k8slab.errors import K8sLabError, aggregate
 from k8slab.kube.api import yaml_reader
 
 with lazy_imports(globals()):
@@ -73,7 +73,7 @@ def load_configuration(
     document = tidy(document)
     wrong = _problems(document)
     if wrong:
-        raise ConfigurationError(_aggregate(wrong))
+        raise ConfigurationError(aggregate(wrong))
     profiles = [
         _profile(one, f"profiles[{index}]", registry, document.get("percentageOfNodesToScore"))
         for index, one in enumerate(document.get("profiles") or [{}])
@@ -170,10 +170,6 @@ def _percentage(document: Mapping[str, Any], path: str) -> list[str]:
 def _invalid(path: str, value: Any, why: str) -> str:
     shown = f'"{value}"' if isinstance(value, str) else value
     return f"{path}: Invalid value: {shown}: {why}"
-
-
-def _aggregate(problems: Sequence[str]) -> str:
-    return problems[0] if len(problems) == 1 else f"[{', '.join(problems)}]"
 
 
 # --- profiles

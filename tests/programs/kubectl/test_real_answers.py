@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from k8slab import Lab
 from k8slab.kube.api.codec import from_dict
 from k8slab.kube.rules.validation import validate_update
 
@@ -281,3 +282,10 @@ def test_describe_shows_that_a_claim_is_terminating(kubectl):
     kubectl("create -f -", manifest("v1", "PersistentVolumeClaim", spec=spec))
     kubectl("delete pvc/w --wait=false")
     assert "Terminating (lasts 0s)" in kubectl("describe pvc/w").stdout
+
+
+def test_a_missing_role_is_named_once():
+    kubectl = Lab(workers=1).kubectl
+    kubectl("create rolebinding grant --role=missing --user=learner --group=team")
+    answer = kubectl("auth can-i get pods --as=learner --as-group=team").stdout
+    assert answer == 'no - RBAC: role.rbac.authorization.k8s.io "missing" not found\n'

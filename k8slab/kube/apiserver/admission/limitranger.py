@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
+from k8slab.errors import aggregate
 from k8slab.kube.api.core_v1 import ResourceRequirements
 from k8slab.kube.api.quantity import canonical, milli
 from k8slab.kube.api.resources import pod_limits, pod_requests
@@ -54,7 +55,7 @@ class LimitRanger(Plugin):
             problems = [text for item in _items(limit_range) for text in check(obj, item)]
             if problems:
                 unique = list(dict.fromkeys(problems))
-                why = unique[0] if len(unique) == 1 else f"[{', '.join(unique)}]"
+                why = aggregate(unique)
                 decision = rules.OUT_OF_RANGE.on(limit_range, problems=tuple(unique), **rules.own_resources(obj))
                 raise refuse(call, obj, why, because=decision)
 

@@ -9,7 +9,7 @@ from typing import Any
 from msgspec import Struct
 
 from k8slab.base import textfile
-from k8slab.errors import FieldError, K8sLabError
+from k8slab.errors import FieldError, K8sLabError, aggregate
 from k8slab.kube.api import documents
 
 API_VERSION, KIND = "audit.k8s.io/v1", "Policy"
@@ -135,7 +135,7 @@ def _check(data: Mapping[str, Any]) -> None:
         errors += _rule_errors(rule, f"rules[{number}]")
     if errors:
         texts = [str(error) for error in errors]
-        raise PolicyError(texts[0] if len(texts) == 1 else f"[{', '.join(texts)}]")
+        raise PolicyError(aggregate(texts))
 
 
 def _rule_errors(rule: Any, where: str) -> Iterable[FieldError]:

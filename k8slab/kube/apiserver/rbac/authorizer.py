@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from copy import copy
 from typing import TYPE_CHECKING, Any
 
+from k8slab.errors import aggregate
 from k8slab.kube.api.rbac_v1 import PolicyRule
 from k8slab.kube.api.request import Request, UserInfo
 from k8slab.kube.apiserver.authorization import Attributes, Decision, Rules
@@ -98,7 +99,7 @@ class RBAC:
                 return Decision(True, f"RBAC: allowed by {reason}")
         if not problems:
             return Decision(False)
-        return Decision(False, f"RBAC: {problems[0] if len(problems) == 1 else '[' + ', '.join(problems) + ']'}")
+        return Decision(False, f"RBAC: {aggregate(problems)}")
 
     def _remember(self, wanted: Attributes) -> None:
         self._known.add(

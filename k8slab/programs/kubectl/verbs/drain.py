@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
-from k8slab.errors import ApiError
+from k8slab.errors import ApiError, aggregate
 from k8slab.kube.api import timestamps
 from k8slab.kube.api.request import STRATEGIC_MERGE_PATCH
 from k8slab.programs.kubectl import builder, duration
@@ -75,7 +75,7 @@ def _drain(inv: Any) -> Steps[None]:
             inv.print(f"{info.label} drained{inv.dry_run_suffix}")
         except (CommandError, _Refused) as error:
             lines = error.lines if isinstance(error, _Refused) else [error.text]
-            shown = _listed(lines)
+            shown = aggregate(lines)
             inv.complain(f'error: unable to drain node "{info.name}" due to error: {shown}, continuing command...')
             failures += lines
     if pending:
@@ -256,7 +256,9 @@ class _Drain:
     def _tell_failures(self, errors: list[str], late: bool) -> None:
         pending = [pod["metadata"]["name"] for pod, verdict in self._verdicts() if verdict.evict]
         if pending:
-            self.inv.complain(f'There are pending pods in node "{self.node}" when an error occurred: {_listed(errors)}')
+            self.inv.complain(
+                f'There are pending pods in node "{self.node}" when an error occurred: {aggregate(errors)}'
+            )
         for name in pending:
             self.inv.complain(f"pod/{name}")
         if late and self.timeout != self.inv.flags["timeout"]:
@@ -283,10 +285,6 @@ def _grouped(verdicts: list[tuple[dict[str, Any], _Verdict]], field: str) -> lis
         if reason := getattr(verdict, field):
             names.setdefault(reason, []).append(f"{pod['metadata']['namespace']}/{pod['metadata']['name']}")
     return [f"{reason}: {', '.join(pods)}" for reason, pods in names.items()]
-
-
-def _listed(errors: list[str]) -> str:
-    return errors[0] if len(errors) == 1 else f"[{', '.join(errors)}]"
 
 
 def _rank(error: str) -> int:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from k8slab.errors import aggregate
 from k8slab.kube.api.codec import to_dict
 from k8slab.kube.api.request import UserInfo
 from k8slab.kube.api.scheme import Resource
@@ -169,5 +170,5 @@ def conditions_hold(evaluation: Evaluation, conditions: Any) -> bool:
         except Failure as error:
             failures.append(str(error))
     if failures:
-        raise Failure(failures[0] if len(failures) == 1 else f"[{', '.join(failures)}]")
+        raise Failure(aggregate(failures))
     return True
