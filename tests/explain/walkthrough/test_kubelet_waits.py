@@ -26,9 +26,9 @@ SITUATIONS = {
     "image is fixed": ([bound({"image": "Nginx"}), "2s"], "invalid-image", ["set image pod/app app=nginx"], set()),
     "Pod is deleted": ([cases.env_from("settings"), "2s"], "env-source-missing", [DELETE], set()),
     "source is created": ([cases.env_from("settings"), "2s"], "env-source-missing", [SETTINGS], {"source-arrived"}),
-    "volume is mounted": ([bound(volumes=[cases.volume()]), "2s"], "volume-source-missing", [SETTINGS, "9s"], set()),
+    "volume is mounted": ([cases.mounting(cases.volume()), "2s"], "volume-source-missing", [SETTINGS, "9s"], set()),
     "source lacks the key": (
-        [bound(volumes=[cases.volume(key="size")]), "2s"],
+        [cases.mounting(cases.volume(key="size")), "2s"],
         "volume-source-missing",
         [SETTINGS, "9s"],
         {"volume-key-missing"},

@@ -7,6 +7,7 @@ import pytest
 from k8slab.explain.views.board import board_model
 from k8slab.explain.views.board.timers import Timer
 from k8slab.widgets.step_through import steps_data
+from tests.explain.walkthrough.rules.cases_scheduler_plugins import deleted_at_once
 from tests.explain.walkthrough.situations import EXPOSE, WEB, fail, job, one, played, pod
 
 RUNNING = (WEB, EXPOSE, "20s")
@@ -48,14 +49,8 @@ def test_the_reason(name):
 
 
 def test_a_pod_that_was_deleted_before_its_binding_is_not_called_unschedulable():
-    lab = played(WEB, "20s")
-    labels = lab.list("pods", "default")[0].metadata.labels
-    lab.kubectl(f"run extra --image=nginx:1.29 -l {','.join(map('='.join, labels.items()))}", echo=False)
-    lab.run("5s")
-    text = lab.walkthrough().text
-    assert (
-        "adopts Pod extra" in text and "drops Pod extra" in text and "fails" not in text and "finds no node" not in text
-    )
+    text = deleted_at_once("web").walkthrough().text
+    assert "drops Pod web" in text and "fails" not in text and "finds no node" not in text
 
 
 def test_a_failed_node_with_init_containers_keeps_their_steps():
