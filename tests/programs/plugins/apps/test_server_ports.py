@@ -50,10 +50,8 @@ def test_a_probe_may_ask_a_sidecar():
 
 @pytest.mark.parametrize(("path", "is_there"), [("/proc/sys/net", True), ("/srv/net", False)])
 def test_machines_have_what_the_kernel_brings(path, is_there):
-    assert (
-        is_ready("image: acme/agent", more=f"volumes: [{{name: d, hostPath: {{path: {path}, type: Directory}}}}]")
-        is is_there
-    )
+    volumes = f"volumes: [{{name: d, hostPath: {{path: {path}, type: Directory}}}}]"
+    assert is_ready("image: acme/agent, volumeMounts: [{name: d, mountPath: /host}]", more=volumes) is is_there
 
 
 def test_a_privileged_container_mounts_the_kernels_file_systems():
