@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from k8slab.explain.views.diagnosis import DiagnosisDisplay
     from k8slab.explain.views.walkthrough import WalkthroughDisplay
     from k8slab.explain.walkthrough import Walkthrough
+    from k8slab.notebook.lab.objects import Objects
     from k8slab.notebook.lab.stress.report import StressReport
 
 
@@ -154,7 +155,7 @@ class Explanation(Networked, Travel):
             notice = _("The outputs and trials come from a simulated twin, whose containers are placeholders.")
         return DiagnosisDisplay(found, lesson_link if links else lambda name: (lesson_link(name)[0], ""), notice)
 
-    def _dumped(self) -> Explanation:
+    def _dumped(self) -> Objects:
         """Return a lab that has only the objects of this twin's dump."""
         from k8slab.notebook.lab.real_cluster.dump import DumpedLab, dumped_cluster
 

@@ -13,10 +13,10 @@ from k8slab.engine.cluster.persistence.statuses import record_of
 from k8slab.engine.kubelet import Kubelet
 from k8slab.engine.kubelet.config.configuration import ConfigurationError
 from k8slab.engine.kubelet.interfaces import Runner
-from k8slab.engine.kubelet.pod.container import EXITED, RUNNING, WAITING, Container
+from k8slab.engine.kubelet.pod.container import EXITED, RUNNING, WAITING, Container, StartError
 from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.engine.kubelet.pod.stages import ACTIVE, TERMINATED, TERMINATING
-from k8slab.engine.kubelet.pod.starting import StartError, runs_as
+from k8slab.engine.kubelet.pod.starting import runs_as
 from k8slab.engine.kubelet.pod.static_pods import is_mirror, key_of
 from k8slab.engine.kubelet.pod.worker import PodWorker
 from k8slab.engine.kubelet.prober.probes import READINESS, STARTUP, probes_of

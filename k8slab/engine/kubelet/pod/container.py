@@ -18,6 +18,16 @@ INIT, SIDECAR, APP, EPHEMERAL = "init", "sidecar", "app", "ephemeral"
 LISTS = {INIT: "initContainers", SIDECAR: "initContainers", APP: "containers", EPHEMERAL: "ephemeralContainers"}
 """The Pod spec field that lists each kind of container."""
 
+#: The beginnings of the runtime's errors while it creates a container, and while it prepares its process.
+RUNC_CREATE = (
+    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
+)
+RUNC = f"{RUNC_CREATE}unable to start container process: error during container init: "
+
+
+class StartError(Exception):
+    """Raised when the runtime cannot start a container, with the runtime's message."""
+
 
 class Container:
     """The state of one container, over all its restarts.

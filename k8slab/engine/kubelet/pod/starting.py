@@ -11,7 +11,17 @@ from k8slab.base.sim.decisions import Decision, Rule
 from k8slab.base.sim.waits import Wait
 from k8slab.engine.kubelet import rules
 from k8slab.engine.kubelet.interfaces import Worker
-from k8slab.engine.kubelet.pod.container import APP, EPHEMERAL, EXITED, INIT, RUNNING, SIDECAR, Container
+from k8slab.engine.kubelet.pod.container import (
+    APP,
+    EPHEMERAL,
+    EXITED,
+    INIT,
+    RUNC_CREATE,
+    RUNNING,
+    SIDECAR,
+    Container,
+    StartError,
+)
 from k8slab.engine.kubelet.pod.environment import ConfigError
 from k8slab.engine.kubelet.pod.security_context import UnknownUser, home_of, identity, machine_of, oom_score
 from k8slab.engine.kubelet.pod.status import restarts
@@ -49,11 +59,7 @@ RETRY_FIRST, RETRY_SPREAD = 10 * SECOND, 5 * SECOND
 LONG_INIT = 5 * SECOND
 """An init container that runs for longer than this is recorded as holding back its Pod."""
 
-_CREATE = (
-    "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: "
-)
-RUNC = f"{_CREATE}unable to start container process: error during container init: "
-INIT_KILLED = f"{_CREATE}unable to start container process: container init was OOM-killed (memory limit too low?)"
+INIT_KILLED = f"{RUNC_CREATE}unable to start container process: container init was OOM-killed (memory limit too low?)"
 INIT_MEMORY = 2**20
 """A memory limit of this many bytes or fewer is too small for runc's own init process."""
 
@@ -80,10 +86,6 @@ class Starting(Worker, Protocol):
 
     def begin_probes(self, container: Container) -> None:
         """Start the probes for a container's new run."""
-
-
-class StartError(Exception):
-    """Raised when the runtime cannot start a container, with the runtime's message."""
 
 
 def is_too_small(limit: Quantity | None) -> bool:
@@ -455,7 +457,7 @@ def _check_settings(worker: Worker, container: Container, image: Image, env: dic
     """Raise StartError if runc refuses a container's settings, before it looks at the command."""
     spec = container.spec
     if spec.workingDir and not spec.workingDir.startswith("/"):
-        raise StartError(f"{_CREATE}Cwd must be an absolute path")
+        raise StartError(f"{RUNC_CREATE}Cwd must be an absolute path")
     if is_too_small(container.limit("memory")):
         raise StartError(INIT_KILLED)
     paths = [mount_path(mount) for mount in spec.volumeMounts or ()]

@@ -8,8 +8,8 @@ from typing import Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.pod import termination_message
+from k8slab.engine.kubelet.pod.container import RUNC, StartError
 from k8slab.engine.kubelet.pod.environment import expand
-from k8slab.engine.kubelet.pod.starting import RUNC, StartError
 from k8slab.engine.kubelet.processes.ports import clash
 from k8slab.engine.kubelet.volumes.setup import Files, mount_points, mounted
 from k8slab.engine.kubelet.volumes.sharing import shares

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from k8slab.engine.kubelet.pod.starting import RUNC, StartError
+from k8slab.engine.kubelet.pod.container import RUNC, StartError
 from k8slab.engine.kubelet.volumes.paths import innermost, mount_path, name_in_volume
 from k8slab.engine.kubelet.volumes.setup import mount_points
 from k8slab.programs.runtime.mounts import is_within

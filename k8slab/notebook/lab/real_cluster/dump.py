@@ -20,7 +20,7 @@ from k8slab.kube.api.request import Request, Response
 from k8slab.kube.api.scheme import SCHEME
 from k8slab.kube.apiserver.meta import stamp
 from k8slab.kube.etcd.store import Store
-from k8slab.notebook.lab.lab import Lab
+from k8slab.notebook.lab.objects import Objects
 from k8slab.notebook.lab.real_cluster.inventory import Inventory
 from k8slab.notebook.lab.real_cluster.twin import key_of, simulated, start_time
 from k8slab.programs.kubectl.output import Output
@@ -98,10 +98,10 @@ def _revision(obj: Any) -> tuple[int, str]:
     return len(version), version
 
 
-class DumpedLab(Lab):
+class DumpedLab(Objects):
     """A lab for reading a dump."""
 
-    def fork(self, at: Any = None) -> NoReturn:
+    def fork(self) -> NoReturn:
         """Refuse, because a copy would run the objects."""
         raise K8sLabError(_("A dump cannot be run."))
 
