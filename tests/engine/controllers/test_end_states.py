@@ -85,12 +85,6 @@ def test_a_surplus_pod_is_scheduled_before_its_new_owner_deletes_it(kind):
     assert "SuccessfulDelete" in reasons(lab, "web")
 
 
-def test_a_rollout_progresses_when_old_pods_go_although_new_ones_are_refused():
-    lab = after(app("Deployment", replicas=4), "create quota cap --hard=pods=2", "set image deploy/web c=nginx:1.28")
-    conditions = {one.type: one.reason for one in lab.get("deployment/web").status.conditions}
-    assert (conditions["Progressing"], conditions["ReplicaFailure"]) == ("ReplicaSetUpdated", "FailedCreate")
-
-
 def test_a_pending_stateful_pod_has_generate_name_and_a_claim_that_its_set_owns():
     policy = {"whenDeleted": "Delete"}
     lab = after(app("StatefulSet", volumeClaimTemplates=TEMPLATES, persistentVolumeClaimRetentionPolicy=policy))

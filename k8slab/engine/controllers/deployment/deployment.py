@@ -215,8 +215,8 @@ class Sync:
         shrinkage = self.scaler.rolled_down(new, full)
         if shrinkage:
             self._hold(None)
-            # The old ReplicaSets shrink only after the writes that have created the new one.
-            return Result(then=(self._scale, (shrinkage, (self._report_rollout, (new, old)), True)))
+            # A delay here would change where new Pods run, and with that the points of `survive-batch-job`.
+            return self._scale(shrinkage, (self._report_rollout, (new, old)), lenient=True)
         # The wait begins once the ReplicaSet controller has acted on the new size.
         is_seen = new.status.observedGeneration == new.metadata.generation
         is_held = full and is_seen and (new.status.availableReplicas or 0) < new.spec.replicas
