@@ -44,6 +44,8 @@ def unattended(cluster: Cluster, occurrences: list[Occurrence]) -> Iterator[Occu
     if not cluster.server.running:
         return
     for last in {one.subject: one for one in occurrences if one.what != "request"}.values():
+        if cluster.origin and last.time < cluster.origin[0]:
+            continue  # Components restart when a lab opens from its state, but they ran at that time.
         for actor, subject, what in _needs(cluster, last):
             yield Occurrence(last.time, WAIT, actor, what, subject, last.revision, command=last.command)
 
