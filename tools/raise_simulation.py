@@ -1,7 +1,7 @@
 """Raise `SIMULATION` if the history of a seed has changed: ``python tools/raise_simulation.py``.
 
-It runs labs in which every controller has work, and compares their digest with `HISTORY`. A saved lab of another
-`SIMULATION` opens from its state instead of being replayed.
+It runs labs in which every controller has work, and compares their digest with `HISTORY`. A saved lab whose history
+has changed opens from its state instead of being replayed.
 `tests/engine/cluster/persistence/test_simulation_version.py` fails until this has been run.
 """
 

@@ -114,7 +114,8 @@ def _open(text: str, is_own: bool, loader: Callable[[ReplayBudget, str], Cluster
     except (*savedlab.MALFORMED, EOFError, zlib.error, msgspec.MsgspecError, K8sLabError):
         raise DamagedError from None
     notice = version_skew.notice(header.get("kubernetes"))
-    if not notice and header["simulation"] != SIMULATION:
+    is_from_state = lab.cluster.origin is not None and lab.cluster.origin[0] == lab.cluster.clock.now
+    if not notice and header["simulation"] != SIMULATION and is_from_state:
         notice = _("Another release of k8slab saved this cluster. It continues from its saved state.")
     return Opened(lab, forks, extras, notice)
 

@@ -19,6 +19,9 @@ CONTENT_FORMAT = 3
 #: Increases whenever a seed's history changes. `tools/raise_simulation.py` detects that with a digest of sample labs.
 SIMULATION = 20
 HISTORY = "9183cb6ea236462b"
+#: The oldest simulation whose saved labs are replayed. Many of their histories are unchanged, and only a replay gives
+#: back the steps of a walkthrough.
+OLDEST_REPLAYED = 19
 #: The kind of a saved lab's first line.
 KIND = "lab"
 

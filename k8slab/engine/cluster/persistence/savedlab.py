@@ -26,7 +26,14 @@ from k8slab.engine.cluster.persistence import incremental, stored_actions, versi
 from k8slab.engine.cluster.persistence.binary_content import Contents, Extractor, Packed
 from k8slab.engine.cluster.persistence.dump import surroundings
 from k8slab.engine.cluster.persistence.encoding import encode_record
-from k8slab.engine.cluster.persistence.formats import CONTENT_FORMAT, SIMULATION, FormatError, header, read_header
+from k8slab.engine.cluster.persistence.formats import (
+    CONTENT_FORMAT,
+    OLDEST_REPLAYED,
+    SIMULATION,
+    FormatError,
+    header,
+    read_header,
+)
 from k8slab.engine.cluster.persistence.frozen import format1
 from k8slab.engine.cluster.persistence.load import load, load_packed
 from k8slab.engine.cluster.persistence.machines import files_of, logs_of
@@ -166,10 +173,11 @@ def _current(
     state = json.loads(lines[-1])
     records = state["records"] and attach(state["records"], packed)
     actions = stored_actions.decode(state["actions"]) if "actions" in state else None
-    if found["simulation"] == SIMULATION and stored_version(found.get("kubernetes")) == GIT_VERSION:
+    is_recent = found["simulation"] in range(OLDEST_REPLAYED, SIMULATION + 1)
+    if is_recent and stored_version(found.get("kubernetes")) == GIT_VERSION:
         cluster = _replayed(lines[:-1], packed, library, state["digest"], replayer)
         # Another release may reach the same objects although its programs write other files.
-        is_own = found.get("version") == version() or not records
+        is_own = (found.get("version"), found["simulation"]) == (version(), SIMULATION) or not records
         if cluster is not None and (is_own or _has_same_files(cluster, records)):
             if records and _has_logs(cluster):
                 audit_log.resume(cluster, logs_of(unpack(records)))

@@ -47,3 +47,23 @@ def test_save_keeps_a_version_that_another_lab_has_saved_meanwhile(tmp_path, cap
         "lab.conflict.k8slab": 2,
     }
     assert caplog.text.count("kept as lab.conflict.k8slab") == 1
+
+
+def test_a_lab_of_an_earlier_simulation_is_replayed_if_its_history_is_unchanged(tmp_path, monkeypatch, caplog):
+    lab = Lab(workers=1)
+    lab.fail_node("worker-1")
+    lab.run("5s")
+    lab.save(tmp_path / "lab.k8slab")
+    monkeypatch.setattr("k8slab.engine.cluster.persistence.savedlab.SIMULATION", SIMULATION + 1)
+    assert "worker-1 loses power" in str(Lab.load(tmp_path / "lab.k8slab").walkthrough())
+    assert "saved state is restored" not in caplog.text
+
+
+def test_a_lab_that_opens_from_its_state_does_not_say_that_its_controllers_were_stopped(tmp_path, monkeypatch):
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment web --image=nginx:1.29", echo=False)
+    lab.run("5s")
+    lab.save(tmp_path / "lab.k8slab")
+    monkeypatch.setattr("k8slab.engine.cluster.persistence.savedlab.SIMULATION", 0)
+    text = str(Lab.load(tmp_path / "lab.k8slab").walkthrough(since="0s"))
+    assert "creates Deployment web" in text and "not running" not in text

@@ -356,7 +356,7 @@ def test_a_directory_with_gaps_opens_with_all_acknowledged_writes(tmp_path, capl
     assert Lab.restore(folder).get("configmap/after") and not caplog.messages
 
 
-@pytest.mark.parametrize("simulation", [savedlab.SIMULATION, savedlab.SIMULATION + 1], ids=["replay", "state"])
+@pytest.mark.parametrize("simulation", [savedlab.SIMULATION, 0], ids=["replay", "state"])
 def test_scripts_and_a_partition_of_release_0_2_0_go_on(simulation, monkeypatch):
     monkeypatch.setattr(savedlab, "SIMULATION", simulation)
     opened = Lab.load(STORED / "8d1c7b5/scripts.k8slab")

@@ -231,7 +231,7 @@ def test_a_saved_lab_opens_whole_and_goes_on(seed, tmp_path, monkeypatch, caplog
     assert not caplog.messages
     assert differences(wanted, contents(replayed)) == {}
 
-    monkeypatch.setattr(savedlab, "SIMULATION", savedlab.SIMULATION + 1)
+    monkeypatch.setattr(savedlab, "SIMULATION", 0)
     opened = Lab.load(path)
     assert opened.cluster.origin is not None and len(caplog.messages) == 1
     assert differences(wanted, contents(opened)) == {}
