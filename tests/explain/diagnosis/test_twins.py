@@ -54,7 +54,9 @@ def check(lab, target=None, dumps=DUMPS):
         assert is_named or "cannot tell" in str(found), f"{kinds}\n{found}\n{original}"
         messages = " ".join(" ".join(one.get("message", "").split()) for one in json.loads(text)["items"])
         quoted = (line for one in found.findings for each in one.evidence for line in each.lines)
-        assert [line for line in quoted if line.startswith("Warning ") and line[-20:] not in messages] == []
+        # The diagnosis shortens a long Event, and marks that with dots.
+        warnings = (line.removesuffix(" ...") for line in quoted if line.startswith("Warning "))
+        assert [line for line in warnings if line[-20:] not in messages] == []
 
 
 def test_a_container_that_its_probe_kills():
