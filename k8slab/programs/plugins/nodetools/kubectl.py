@@ -48,14 +48,14 @@ def kubectl(shell: TerminalContext, argv: list[str]) -> int:
         shell.write("The following compatible plugins are available:\n\n" + "".join(f"{each}\n" for each in found))
         return 0
     follows = _follows(shell, parsed)
-    if follows and parsed.verb != "attach" and not is_followed(shell):
-        shell.complain(not_simulated(SO_FAR, "ignored"))
+    is_snapshot = follows and parsed.verb != "attach" and not is_followed(shell)
+    if is_snapshot:
         kept = [(flag, text) for flag, text in parsed.typed if flag.name not in ("follow", "watch", "watch-only")]
         argv = [argv[0], *parsed.rewritten(kept)]
     stdin = shell.slurp() if _reads(shell, parsed) else ""
     if shell.background and shell.attended and parsed.verb == "delete" and parsed.flags["wait"]:
         return _delete_in_background(shell, argv, stdin)
-    return _run(shell, argv, stdin, follows)
+    return _run(shell, argv, stdin, follows, is_snapshot)
 
 
 def _delete_in_background(shell: Context, argv: list[str], stdin: str) -> int:
@@ -71,7 +71,7 @@ def _delete_in_background(shell: Context, argv: list[str], stdin: str) -> int:
     return code
 
 
-def _run(shell: Context, argv: list[str], stdin: str, follows: bool) -> int:
+def _run(shell: Context, argv: list[str], stdin: str, follows: bool, is_snapshot: bool = False) -> int:
     began = shell.now
     while True:
         code, out, err, again, *more = shell.ask(queries.Kubectl(argv[1:], shell, stdin, shell.now - began))
@@ -88,6 +88,9 @@ def _run(shell: Context, argv: list[str], stdin: str, follows: bool) -> int:
         shell.write(text, 1 if stream == OUT else 2)
     if argv[1:2] == ["krew"]:
         shell.complain(not_simulated(KREW))
+    # A real watch that fails ends in the same way, so only a successful one needs the notice.
+    if is_snapshot and not code:
+        shell.complain(not_simulated(SO_FAR, "ignored"))
     if again == HELD or (follows and not code):
         shell.block()
     return int(code)
