@@ -375,5 +375,7 @@ def test_a_diagnosis_that_refreshes_counts_once(ordinary):
 
 def test_only_the_policy_runs_the_diagnosis():
     root = Path(k8slab.__file__).parent
-    pattern = re.compile(rb"k8slab\.explain\.diagnosis(\.engine| import .*\bengine)")
-    assert [one.name for one in root.rglob("*.py") if pattern.search(one.read_bytes())] == ["help_policy.py"]
+    # The policy reaches the engine through the module that chooses between a lab and a twin's dump.
+    for module, importer in ((rb"engine", "twin.py"), (rb"twin", "help_policy.py")):
+        pattern = re.compile(rb"k8slab\.explain\.diagnosis(\.%s| import .*\b%s)" % (module, module))
+        assert [one.name for one in root.rglob("*.py") if pattern.search(one.read_bytes())] == [importer]
