@@ -8,6 +8,7 @@ import re
 import pytest
 
 from k8slab import Lab
+from k8slab.engine.cluster.persistence.formats import OLDEST_REPLAYED, SIMULATION
 from k8slab.notebook.sandbox import faults, limits, presets, saved_file
 from k8slab.notebook.sandbox.limits import SandboxError
 from tests.browser.webdriver import wait_for
@@ -56,7 +57,7 @@ def test_the_menu_recovers_a_cluster_without_an_api_server():
 
 
 @pytest.mark.thorough(keep_every=3)
-@pytest.mark.parametrize("case", ["replay", "another simulation", "slow replay"])
+@pytest.mark.parametrize("case", ["replay", "another simulation", "slow replay", "the same history"])
 def test_the_file_keeps_all_work(sandbox, monkeypatch, tmp_path, case):
     lab, before = sandbox.lab, sandbox.status([])["version"]
     lab.kubectl("config set-context mine --namespace=x; echo hello > note", echo=False)
@@ -65,7 +66,8 @@ def test_the_file_keeps_all_work(sandbox, monkeypatch, tmp_path, case):
     text = sandbox.dump("kind: Pod")
     if case == "slow replay":
         monkeypatch.setattr(saved_file, "REPLAY_SECONDS", -1)
-    opened = sandbox.restore(with_header(text, simulation=9) if case == "another simulation" else text)
+    simulation = {"another simulation": 9, "the same history": OLDEST_REPLAYED}.get(case, SIMULATION)
+    opened = sandbox.restore(with_header(text, simulation=simulation))
     assert (opened["draft"], bool(opened["notice"])) == ("kind: Pod", case == "another simulation")
     assert sandbox.lab.list("pods", "default") == lab.list("pods", "default")
     assert sandbox.lab.kubectl("get pods > /dev/null && cat note", echo=False).stdout == "hello\n"
