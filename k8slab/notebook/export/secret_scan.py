@@ -21,6 +21,7 @@ from msgspec.structs import astuple
 from yaml import MappingNode, Node, SequenceNode
 
 from k8slab.base.i18n import _
+from k8slab.engine.cluster.persistence.packing import unpack
 from k8slab.kube.api import documents, yaml_reader
 from k8slab.notebook.export.secret_patterns import (
     ASSIGNED,
@@ -405,10 +406,12 @@ def included_secrets(cluster: Cluster) -> list[str]:
     with cluster.gate.lock:
         present = {kv.key.removeprefix(_PREFIX) for kv in cluster.store.range(_PREFIX)}
         deleted = [_("{name} (deleted)").format(name=name) for name in sorted(set(_written(cluster)) - present)]
-        places = sorted({line for entry in (*cluster.told, *cluster.journal) for line in _in_input(entry)})
+        places = set(_in_initial_state(cluster))
+        for entry in (*cluster.told, *cluster.journal):
+            places.update(_in_input(entry))
         # A replay also brings back the Secrets that Pods created before the store's oldest revision.
         unknown = [_("any Secret that was deleted over a day ago in lab time")] if cluster.store.compacted else []
-    return [*sorted(present), *deleted, *places, *unknown]
+    return [*sorted(present), *deleted, *sorted(places), *unknown]
 
 
 def _written(cluster: Cluster) -> Iterator[str]:
@@ -421,17 +424,30 @@ def _written(cluster: Cluster) -> Iterator[str]:
             yield f"{entry.data.get('namespace')}/{entry.name}"
 
 
+def _in_initial_state(cluster: Cluster) -> Iterator[str]:
+    """Yield a line for each thing that looks secret in the objects that a twin or a restored lab began with."""
+    for record in unpack(cluster.origin[1]) if cluster.origin else ():
+        obj = record.get("object") if record["kind"] == "write" else None
+        # A Pod or a ReplicaSet would only repeat the template of its owner.
+        if obj and not record["key"].startswith(_PREFIX) and not obj["metadata"].get("ownerReferences"):
+            yield from _in_data(obj, f"{obj['kind'].lower()}/{obj['metadata']['name']}")
+
+
 def _in_input(entry: Entry) -> list[str]:
     """Return a line for each thing that looks secret in a journal entry, unless the entry is a Secret."""
-    data, scan = entry.data, SecretScan()
+    data = entry.data
     if data.get("resource") == "secrets" and entry.name:
         return []
     if data.get("verb") == "write_file":
-        place, text = data["targets"][1:]
-    else:
-        is_named = entry.kind == "request" and entry.name
-        place = f"{data['resource']}/{entry.name}" if is_named else _("the input of a command")
-        text = json.dumps(data, default=str)
+        return _in_data(data, *data["targets"][1:])
+    is_named = entry.kind == "request" and entry.name
+    return _in_data(data, f"{data['resource']}/{entry.name}" if is_named else _("the input of a command"))
+
+
+def _in_data(data: Any, place: str, text: str | None = None) -> list[str]:
+    """Return a line for each thing that looks secret in some data. ``text`` is the file that the data writes."""
+    scan = SecretScan()
     scan.data(data)
+    text = json.dumps(data, default=str) if text is None else text
     kinds = [_("a Secret")] if scan.keys or _DEFINITION.search(text) else scan.found.values()
     return [_("{what} in {place}").format(what=what, place=place) for what in kinds]

@@ -138,3 +138,12 @@ def test_the_warning_names_secrets_however_they_were_made():
     assert included_secrets(lab.cluster) == expected
     lab.kubectl("run db --image=mysql --env=MYSQL_ROOT_PASSWORD=hunter2", echo=False)
     assert included_secrets(lab.cluster) == [*expected, "the value of MYSQL_ROOT_PASSWORD in pods/db"]
+
+
+def test_the_warning_names_a_password_that_a_twin_began_with():
+    lab = Lab(workers=1)
+    lab.kubectl("create deployment db --image=mysql", echo=False)
+    lab.kubectl("set env deployment/db MYSQL_ROOT_PASSWORD=hunter2", echo=False)
+    lab.run("5s")
+    twin = Lab.from_cluster(lab.kubectl("get nodes,deployments,replicasets,pods -o yaml", echo=False))
+    assert included_secrets(twin.cluster) == ["the value of MYSQL_ROOT_PASSWORD in deployment/db"]
