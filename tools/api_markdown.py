@@ -20,6 +20,8 @@ MODULES = ("k8slab", "k8slab.objects", "k8slab.widgets", "k8slab.course", "k8sla
 INTERNAL = {"keyboard", "known_node", "order_runtime", "tell_etcd", "report", "roster", "prepared_inputs"}
 #: Old names that still work. The reference lists only the current ones.
 ALIASES = {"mend_link", "mend_disk", "take_route"}
+#: Descriptions of arguments that many docstrings repeat. The signature shows them, and python.md explains `**traits`.
+OMITTED = {"The lab.", "The check's argument.", "The widget's traits, such as `layout`."}
 LINE_LENGTH = 100
 
 _SECTION = re.compile(r"^(Args|Attributes|Raises|Returns|Yields|Examples?|Notes?):\n((?:(?: {4}.*)?\n)+)", re.M)
@@ -158,9 +160,9 @@ def markdown(text: str) -> str:
         body = textwrap.dedent(indented)
         if name in _LISTS and _ITEM.match(body):
             items = _ITEM.split(body)[1:]
-            rows = zip(items[::3], items[1::3], items[2::3], strict=True)
-            lines = (f"- `{item}`{kind or ''}: {_inline(' '.join(about.split()))}" for item, kind, about in rows)
-            parts += [f"**{_LISTS[name]}**", "\n".join(lines)]
+            rows = zip(items[::3], items[1::3], (_inline(" ".join(one.split())) for one in items[2::3]), strict=True)
+            lines = [f"- `{item}`{kind or ''}: {about}" for item, kind, about in rows if about not in OMITTED]
+            parts += [f"**{_LISTS[name]}**", "\n".join(lines)] if lines else []
         elif name.startswith("Example"):
             parts += [f"**{name}**", _prose(body)]
         else:

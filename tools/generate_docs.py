@@ -44,14 +44,18 @@ KNOWN_SETTINGS = {
 #: k8slab rewrites cells into calls of these magics, and users never type them.
 INTERNAL_MAGICS = {"elsewhere", "misspelt", "manifest", "rules", "terminal"}
 
+#: The description of each argument, by command.
+Tables = dict[str, dict[str, str]]
+
 
 def commands() -> Iterator[str]:
     """Yield a section with the arguments of each command of `k8slab`, grouped as in its help."""
     found = _subcommands(_parser())
+    tables: Tables = {}
     for title, names in HELP_SECTIONS.items():
         yield f"## {title.capitalize()}\n"
         for name in names:
-            yield from _command(*found[name])
+            yield from _command(*found[name], tables)
 
 
 def _subcommands(parser: argparse.ArgumentParser) -> dict[str, tuple[argparse.ArgumentParser, str]]:
@@ -64,18 +68,18 @@ def _subcommands(parser: argparse.ArgumentParser) -> dict[str, tuple[argparse.Ar
     }
 
 
-def _command(parser: argparse.ArgumentParser, summary: str) -> Iterator[str]:
+def _command(parser: argparse.ArgumentParser, summary: str, tables: Tables) -> Iterator[str]:
     if children := _subcommands(parser):
         for child in children.values():
-            yield from _command(*child)
+            yield from _command(*child, tables)
     else:
         yield f"### {parser.prog}\n\n{summary[0].upper()}{summary[1:]}.\n"
-        yield from _arguments(parser)
+        yield from _arguments(parser, tables)
 
 
-def _arguments(parser: argparse.ArgumentParser) -> Iterator[str]:
+def _arguments(parser: argparse.ArgumentParser, tables: Tables) -> Iterator[str]:
     """Yield a command's usage and a table of its arguments. The layout of argparse's help differs between versions."""
-    rows, usage = [], [parser.prog]
+    rows, usage = {}, [parser.prog]
     for action in parser._actions:
         if action.help == argparse.SUPPRESS or isinstance(action, argparse._HelpAction):
             continue
@@ -83,13 +87,32 @@ def _arguments(parser: argparse.ArgumentParser) -> Iterator[str]:
         form = {None: "{}", "?": "[{}]", "*": "[{} ...]", 0: ""}.get(action.nargs, "{} ...")
         value = form.format(action.metavar or choices or action.dest.upper())
         name = f"{', '.join(action.option_strings)} {value}".strip()
-        usage += [name] if action.required or not action.option_strings else []
-        about = re.sub(r"[<\[*_]", r"\\\g<0>", (action.help or "") % vars(action))
-        rows.append("| " + " | ".join(cell.replace("|", r"\|") for cell in (f"`{name}`", about)) + " |")
+        if action.required or not action.option_strings:
+            usage.append(" ".join([*action.option_strings[:1], value]))
+        rows[name] = re.sub(r"[<\[*_]", r"\\\g<0>", (action.help or "") % vars(action))
     options = " [OPTIONS]" if len(rows) >= len(usage) else ""
     yield f"```text\n{' '.join(usage)}{options}\n```\n"
     yield from (f"{text}\n" for text in (parser.description, parser.epilog) if text)
-    yield from ["| Argument | Meaning |\n|---|---|", *rows, ""] if rows else ()
+    yield from _table(rows, tables)
+    tables[parser.prog] = rows
+
+
+def _table(rows: dict[str, str], tables: Tables) -> Iterator[str]:
+    """Yield a table of arguments. If an earlier command has most of them, they are only named, with a link to it."""
+    shared, note = [], []
+    for command, earlier in tables.items():
+        same = [name for name in rows if earlier.get(name) == rows[name]]
+        if len(same) > max(len(rows) / 2, 2):
+            names = ", ".join(f"`{name}`" for name in same)
+            link = f"[`{command}`](#{command.replace(' ', '-')})"
+            shared, note = same, [f"It also takes these arguments of {link}: {names}.\n"]
+    lines = [
+        "| " + " | ".join(cell.replace("|", r"\|") for cell in (f"`{name}`", about)) + " |"
+        for name, about in rows.items()
+        if name not in shared
+    ]
+    yield from ["| Argument | Meaning |\n|---|---|", *lines, ""] if lines else ()
+    yield from note
 
 
 def magics() -> Iterator[str]:
