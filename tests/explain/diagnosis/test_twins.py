@@ -15,6 +15,8 @@ from tests.explain.diagnosis.mistakes import DEBUGGING_PAGES, MISTAKES, build
 EVERYTHING = ",".join(one.group_resource for one in RESOURCES if one.kind != "Event")
 DUMPS = ("nodes,all", "nodes,all,events", EVERYTHING, f"{EVERYTHING},events")
 FAULTS = [one.name for one in bundled_faults()]
+#: In these incidents kubectl cannot connect, so it prints an empty list.
+WITHOUT_API_SERVER = ("api-server-etcd-port", "etcd-certificate-path")
 SLOW_START = {
     "container": {
         "startupProbe": {"httpGet": {"path": "/warm", "port": 80}, "failureThreshold": 40},
@@ -78,7 +80,12 @@ def test_a_mistake_from_the_debugging_pages(name):
 @pytest.mark.thorough
 @pytest.mark.parametrize("kind", FAULTS)
 def test_an_incident(kind):
-    check(Incident(FAULTS.index(kind), 1, [kind]).lab)
+    lab = Incident(FAULTS.index(kind), 1, [kind]).lab
+    if kind in WITHOUT_API_SERVER:
+        with pytest.raises(K8sLabError, match="The dump has no Nodes and no Pods"):
+            Lab.from_cluster(dump(lab, DUMPS[0]))
+    else:
+        check(lab)
 
 
 @pytest.mark.thorough
