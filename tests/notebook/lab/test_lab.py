@@ -334,6 +334,24 @@ def test_autoscalers_without_metrics_are_listed_in_v1(web):
     assert "maxReplicas: 6" in output.stdout
 
 
+@pytest.mark.parametrize("is_stored_without_it", [False, True])
+def test_a_v1_autoscaler_without_a_target_aims_at_80_percent_of_the_cpu(web, is_stored_without_it):
+    spec = {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}, "maxReplicas": 6}
+    web.kubectl("set resources deployment/web --requests=cpu=1", echo=False)
+    web.apply(
+        {"apiVersion": "autoscaling/v1", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "web"}, "spec": spec}
+    )
+    scaler = web.get("hpa/web")
+    (metric,) = scaler.spec.metrics
+    assert (metric.resource.name, metric.resource.target.averageUtilization) == ("cpu", 80)
+    if is_stored_without_it:
+        older = scaler.replace(spec=scaler.spec.replace(metrics=None))
+        web.cluster.store.put("/registry/horizontalpodautoscalers/default/web", older)
+    web.run("7m")
+    assert web.get("hpa/web").status.currentMetrics[0].resource.name == "cpu"
+    assert web.get("deployment/web").spec.replicas == 1
+
+
 def test_apply_leaves_out_an_object_that_is_garbage_collected_at_once():
     owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "gone", "uid": "no-such-uid"}
     maps = [{"name": "orphan", "ownerReferences": [owner]}, {"name": "kept"}]

@@ -26,6 +26,7 @@ from k8slab.kube.api.quantity import nano
 from k8slab.kube.api.scheme import NoMatch
 from k8slab.kube.api.selector import Selector, parse_labels
 from k8slab.kube.client import Request, Result
+from k8slab.kube.rules.defaults import set_defaults
 
 with lazy_imports(globals()):
     from k8slab.engine.controllers.podautoscaler import behaviour, measuring, rules
@@ -106,7 +107,8 @@ class HorizontalPodAutoscalerController(Controller):
             self.trace.release(subject)
             self.trace.end_wait(Wait.STABILIZATION, subject)
             return None
-        look = Look(self, request, scaler)
+        # A lab that 1.3.0 saved can have an autoscaler without the default metric.
+        look = Look(self, request, scaler if scaler.spec.metrics else set_defaults(scaler))
         with suppress(Stop):
             look.run()
         return Result(requeue_after=self.options.horizontal_pod_autoscaler_sync_period)

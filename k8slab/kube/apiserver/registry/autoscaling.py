@@ -12,6 +12,7 @@ from k8slab.kube.api import autoscaling_v1 as v1
 from k8slab.kube.api import autoscaling_v2 as v2
 from k8slab.kube.api.codec import DecodeError, convert, encode_json, to_dict
 from k8slab.kube.apiserver.meta import with_meta
+from k8slab.kube.rules.defaults.others import CPU_80
 
 PREFIX = "autoscaling.alpha.kubernetes.io/"
 METRICS, CURRENT, CONDITIONS, BEHAVIOR = (
@@ -56,7 +57,7 @@ def scaler_from_v2(scaler: Any) -> v1.HorizontalPodAutoscaler:
 
 
 def scaler_to_v2(scaler: Any) -> v2.HorizontalPodAutoscaler:
-    """Convert a v1 autoscaler to v2, restoring the fields saved in its annotations."""
+    """Convert a v1 autoscaler to v2, restoring the fields saved in its annotations, or else the default metric."""
     if scaler.apiVersion == "autoscaling/v2":
         return scaler
     spec, status = scaler.spec, scaler.status
@@ -74,7 +75,7 @@ def scaler_to_v2(scaler: Any) -> v2.HorizontalPodAutoscaler:
             scaleTargetRef=_reference(v2.CrossVersionObjectReference, spec.scaleTargetRef),
             minReplicas=spec.minReplicas,
             maxReplicas=spec.maxReplicas,
-            metrics=tuple(each for each in metrics if each is not None) or None,
+            metrics=tuple(each for each in metrics if each is not None) or (CPU_80,),
             behavior=_made(remembered[BEHAVIOR], v2.HorizontalPodAutoscalerBehavior),
         ),
         status=v2.HorizontalPodAutoscalerStatus(
