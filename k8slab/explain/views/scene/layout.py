@@ -196,9 +196,7 @@ class _Picture:
         for number, route in enumerate(routes):
             act.line(f"line{number}", route, colour, 2.5, has_arrow=True, is_dashed=not path.is_change)
         y = actor.middle + (STUB + 5 if routes else 0 if path.watched else -8)
-        act.paragraph(
-            "label", label._replace(y=y), f"2. {path.verb}" if path.watched else path.verb, colour, is_bold=True
-        )
+        act.paragraph("label", label._replace(y=y), path.label, colour, is_bold=True)
         return [*watch.shapes, *act.shapes]
 
 

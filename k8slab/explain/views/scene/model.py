@@ -173,6 +173,11 @@ class Path(NamedTuple):
     #: The word on the arrow from the watched card.
     watch: str = ""
 
+    @property
+    def label(self) -> str:
+        """The words on the action's arrow, with a number if the watch comes first."""
+        return f"2. {self.verb}" if self.watched else self.verb
+
 
 @dataclass
 class Step:

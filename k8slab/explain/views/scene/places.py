@@ -15,6 +15,7 @@ from k8slab.explain.views.scene.card_shapes import draw_card, draw_chips
 from k8slab.explain.views.scene.model import Link, Page
 from k8slab.explain.views.scene.node_shapes import NodeLayout
 from k8slab.explain.views.scene.svg import Point
+from k8slab.explain.views.scene.text import LINE, wrapped
 
 #: The height of an area's heading, and the width of the arrows' labels beside the actor.
 HEADING, LABELS = 26, 96
@@ -77,8 +78,15 @@ class Places(ABC):
         cards = (step.cards[key] for step in self._page.steps if key in step.cards)
         return max(draw_card(Canvas(), card, Rect(0, 0, width, 0)).height + 5 * card.is_stack for card in cards)
 
-    def _settings_height(self, width: float) -> float:
-        return max(draw_chips(Canvas(), step.settings, Rect(0, 0, width, 0)) for step in self._page.steps)
+    def _place_settings(self, left: float, top: float, width: float) -> None:
+        """Place the flags and faults at ``top``, or lower if the label of an action reaches that far."""
+        height = 0.0
+        for step in self._page.steps:
+            if step.settings:
+                lines = wrapped(step.path.label, LABELS - 4, 2, is_bold=True)
+                top = max(top, self.actors[step.path.actor].middle + STUB + 3 + len(lines) * LINE)
+                height = max(height, draw_chips(Canvas(), step.settings, Rect(0, 0, width, 0)))
+        self.settings = Rect(left, top, width, height)
 
     def _actor_height(self, key: str, width: float) -> float:
         actors = {self._page.actors[key], *(step.actor for step in self._page.steps if step.path.actor == key)}
@@ -102,9 +110,7 @@ class _Wide(Places):
         count = max(len(page.machines), 1)
         node_width = (room + 12) / max(count, 2) - 12
         self.nodes = NodeLayout(page, node_width)
-        self.settings = Rect(
-            self._MARGIN, y + 4, self._ACTOR + LABELS - 4, self._settings_height(self._ACTOR + LABELS - 4)
-        )
+        self._place_settings(self._MARGIN, y + 4, self._ACTOR + LABELS - 4)
         # The actors may reach down beside the nodes, as far as the source of requests.
         beside = self.settings.bottom + 8 + _REQUESTS * self._has_requests - HEADING - 8 - self.nodes.height
         self._place_cards(Rect(left, top, room, max(beside - top, 200)))
@@ -208,7 +214,7 @@ class _Narrow(Places):
         super().__init__(page)
         height = max(self._actor_height(key, self._ACTOR) for key in page.actors)
         self.actors = dict.fromkeys(page.actors, Rect(6, HEADING + 8, self._ACTOR, height))
-        self.settings = Rect(6, HEADING + height + 36, 320, self._settings_height(320))
+        self._place_settings(6, HEADING + height + 36, 320)
         top = self.settings.bottom + 8 * bool(self.settings.height) + HEADING
         self.cards, y = {}, top + 10
         for key in (key for column in page.columns for key in column):
