@@ -353,7 +353,8 @@ class GarbageCollector(Controller):
             return
         if is_deleting_with(latest, FOREGROUND):
             kinds = tuple(sorted({dependent.identity.kind for dependent in blocking}))
-            self.hold(latest, HAS_DEPENDENTS.on(latest, kinds=kinds), " ".join(kinds))
+            about = " ".join((*kinds, *(latest.metadata.finalizers or ())))
+            self.hold(latest, HAS_DEPENDENTS.on(latest, kinds=kinds), about)
         for dependent in blocking:
             if not dependent.deleting_dependents:
                 self.queue.add(("delete", dependent.identity.uid))

@@ -86,7 +86,7 @@ class Protection(Controller):
             self._write(obj, (*finalizers, self.finalizer))
         elif obj.metadata.deletionTimestamp is not None:
             user = self.in_use(obj) if self.finalizer in finalizers else ""
-            self.hold(obj, self.why_kept(obj, user) if user else None, user)
+            self.hold(obj, self.why_kept(obj, user) if user else None, " ".join((user, *finalizers)))
             if self.finalizer in finalizers and not user:
                 self.say(f"{request.name} is being deleted and is not in use", UNUSED.on(obj, finalizer=self.finalizer))
                 self._write(obj, tuple(name for name in finalizers if name != self.finalizer))
