@@ -208,6 +208,8 @@ def test_traffic_has_a_line_for_every_connection_and_a_legend(live, shop):
         assert set(map(tuple, ends)) == expected
     legend = diagram.locator(".k8slab-key").inner_text()
     assert "readiness probe" in legend and "liveness probe" in legend
+    dots = diagram.locator(".k8slab-key circle:not(.k8slab-reach)")
+    assert [dot.is_visible() for dot in dots.all()] == [True, True], "a request and a failed one"
     pod = diagram.locator(".is-pod:not(.is-bad):has([data-probe])").first
     name = pod.get_attribute("data-name")
     pod.locator('[data-probe="Readiness"]').click()
