@@ -53,7 +53,9 @@ export class Caption {
     // A sentence has larger letters than its reason.
     const length = ({ text, reason }: Step) => 1.4 * text.length + reason.length;
     const longest = steps.toSorted((a, b) => length(b) - length(a)).slice(0, MEASURED);
-    const samples: HTMLElement[] = longest.map((step) => el("div", { class: "k8slab-caption-sample" }, ...linesOf(step)));
+    const samples: HTMLElement[] = longest.map((step) =>
+      el("div", { class: "k8slab-caption-sample" }, ...linesOf(step)),
+    );
     this.element.append(...samples);
     this.element.style.height = `${Math.max(0, ...samples.map(({ offsetHeight }) => offsetHeight)) + 1}px`;
     for (const sample of samples) sample.remove();
