@@ -35,7 +35,8 @@ _GENERATED_LABEL = re.compile(
 )
 #: These parts of names and timestamps are left out.
 _OBVIOUS = re.compile(
-    r"\b(node|node-role)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution|^\d{4}-\d\d-\d\dT(?=[\d:]{8}Z$)"
+    r"\b(node|node-role|node\.cloudprovider)\.kubernetes\.io/|DuringSchedulingIgnoredDuringExecution"
+    r"|^\d{4}-\d\d-\d\dT(?=[\d:]{8}Z$)"
 )
 _DEFAULT_TOLERATIONS = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
 #: The field of a Pod that a deciding field is compared with, by the end of that field's path.
@@ -80,7 +81,9 @@ def changed(past: Past, subject: Subject, moment: Moment) -> list[Chip]:
     chips = []
     for path in islice(dict.fromkeys(shown), MAX_CHANGES):
         before, after = (value_text(past, subject[0], path, _value_at(one, path)) for one in (old, new))
-        is_new = _value_at(old, path) is None or before == after
+        # A long value that only gains parts would fill the card twice.
+        is_extended = len(before) > _BRIEF / 2 and after.startswith(before)
+        is_new = _value_at(old, path) is None or before == after or is_extended
         chips.append(
             Chip(label_of(past, new, path), after, Tone.ACTIVE, "" if is_new else before, past.privacy.text(path))
         )

@@ -98,6 +98,8 @@ class _Wide(Places):
 
     width, is_wide = 1280, True
     _MARGIN, _ACTOR, _GUTTER, _LANE, _MAX_CARD = 12, 150, 52, 13, 300
+    #: A higher column makes the scene shrink in a slide, until its text is hard to read.
+    _TALL_COLUMN = 300
 
     def __init__(self, page: Page) -> None:
         super().__init__(page)
@@ -124,14 +126,14 @@ class _Wide(Places):
         self.height = y + self.nodes.height + (26 if self._has_requests else 16)
 
     def _place_cards(self, least: Rect) -> None:
-        columns = self._page.columns
-        self._column = {key: number for number, column in enumerate(columns) for key in column}
-        self._row = {key: number for column in columns for number, key in enumerate(column)}
-        count, inner = max(len(columns), 1), least.width - 28
+        count, inner = max(len(self._page.columns), 1), least.width - 28
         width = min((inner + self._GUTTER) / count - self._GUTTER, self._MAX_CARD)
         pitch = min(width + 2 * self._GUTTER, (inner - width) / max(count - 1, 1))
-        heights = {key: self._card_height(key, width) for key in self._column}
-        totals = [sum(heights[key] + _CARD_GAP for key in column) - _CARD_GAP for column in columns]
+        heights = {key: self._card_height(key, width) for column in self._page.columns for key in column}
+        columns = self._balanced_columns(heights)
+        self._column = {key: number for number, column in enumerate(columns) for key in column}
+        self._row = {key: number for column in columns for number, key in enumerate(column)}
+        totals = [_column_height(column, heights) for column in columns]
         self.store = least._replace(height=max(least.height, max(totals, default=0) + 4 * self._LANE))
         self.cards, start = {}, least.x + (least.width - width - pitch * (count - 1)) / 2
         # The fullest column is centred, and the others follow the cards that they are linked to.
@@ -139,6 +141,19 @@ class _Wide(Places):
         for number in sorted(range(len(columns)), key=lambda number: abs(number - fullest)):
             for key, y in self._tops(columns[number], heights, totals[number]).items():
                 self.cards[key] = Rect(round(start + number * pitch), round(y), round(width), heights[key])
+
+    def _balanced_columns(self, heights: Mapping[str, float]) -> list[list[str]]:
+        """Return the page's columns, with cards that have no links moved from a tall column to the shortest."""
+        columns = [list(column) for column in self._page.columns]
+        linked = {key for step in self._page.steps for link in step.links for key in link[:2]}
+        for column in columns:
+            for key in [key for key in reversed(column) if key not in linked]:
+                shortest = min(columns, key=lambda other: _column_height(other, heights))
+                height = _column_height(column, heights)
+                if height > max(self._TALL_COLUMN, _column_height([*shortest, key], heights)):
+                    column.remove(key)
+                    shortest.append(key)
+        return columns
 
     def _tops(self, column: list[str], heights: Mapping[str, float], total: float) -> dict[str, float]:
         """Return the top of each card in a column: as level with its linked cards as the room allows."""
@@ -202,6 +217,10 @@ class _Wide(Places):
         x, lane = (pod or node).x + (pod or node).width / 2, node.bottom + 19
         start = self.requests.x + self.requests.width / 2
         return [(start, self.requests.bottom), (start, lane), (x, lane), (x, self.nodes.entry(node, pod) + 1)]
+
+
+def _column_height(column: list[str], heights: Mapping[str, float]) -> float:
+    return sum(heights[key] + _CARD_GAP for key in column) - _CARD_GAP
 
 
 class _Narrow(Places):

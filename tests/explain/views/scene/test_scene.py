@@ -246,3 +246,20 @@ def test_a_released_pod_is_drawn_apart_from_its_replicaset(replicas):
     tops = {one.key: one.y for one in shapes if one.key.startswith("card/") and one.key.endswith("/box")}
     assert max(tops, key=tops.get) == f"card/{key}/box"
     assert "no owner" not in words(at(lab, "kubectl label"))
+
+
+def test_the_cards_of_failed_nodes_share_the_columns():
+    lab = played(CREATE.replace("=2", "=6"))
+    start = lab.now
+    lab.fail_node("worker-1")
+    lab.fail_node("worker-2")
+    lab.run("1m")
+    boxes = [one for one in drawn(lab, since=start)[1].steps[-1] if one.key.startswith("card/")]
+    lefts = {one.text: one.x for one in boxes if one.text in ("worker-1", "worker-2")}
+    assert lefts["worker-1"] != lefts["worker-2"]
+
+
+def test_a_long_value_that_gains_a_part_is_shown_once():
+    lab = played("run web --image=nginx --labels=application=storefront,environment=production", "label pod web zone=a")
+    on_cards = words(at(lab, "kubectl label"), "card/").replace(" ", "")
+    assert on_cards.count("environment=production") == 1 and "zone=a" in on_cards
