@@ -39,7 +39,7 @@ steps:
   wait: 10s
   expect:
     kubectl get deployment crunch: 6/7
-    kubectl get events --field-selector=reason=FailedScheduling -o jsonpath='{.items[0].message}': 3 Insufficient cpu
+    kubectl get events --field-selector=reason=FailedScheduling -o jsonpath='{.items[0].message}' | cut -d. -f1: 3 Insufficient cpu
 - predict:
     question: A Pod with a higher priority also requests 3 CPUs. What happens to it?
     choices:
