@@ -388,6 +388,9 @@ def _converted(cause: Exception, text: str) -> YamlError:
     if not isinstance(cause, MarkedYAMLError) or cause.problem_mark is None:
         # The pure-Python scanner passes an escape such as "\UFFFFFFFF" to `chr` without a check.
         return YamlError("found invalid Unicode character escape code")
+    if "maximum nesting depth" in (cause.problem or ""):
+        # libyaml 0.2.6 has a limit of its own, which its scanner reaches before this module counts the levels.
+        return YamlError(_TOO_DEEP, cause.problem_mark.line + 1, cause.problem_mark.column + 1)
     syntax = copy(cause)
     reword(syntax, text)
     mark = syntax.problem_mark or cause.problem_mark
