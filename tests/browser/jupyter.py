@@ -245,9 +245,11 @@ class Notebook:
 
     def close(self) -> None:
         """Close the page and shut its kernel down."""
-        self.page.evaluate(
-            "async () => { await window.jupyterapp.shell.currentWidget.sessionContext.session.shutdown(); }"
-        )
+        # The current tab can be a file that the test has opened beside the notebook.
+        self.page.evaluate("""async () => {
+            const { currentWidget } = jupyterapp.shell, tabs = [currentWidget, ...jupyterapp.shell.widgets("main")];
+            await tabs.find(tab => tab.sessionContext).sessionContext.session.shutdown();
+        }""")
         self.context.close()
 
 

@@ -18,7 +18,7 @@ def test_a_curious_learner_breaks_the_first_lesson(chromium, address, shot):
     solve_and_break(learner)
     with page.expect_popup() as opened:
         page.get_by_role("button", name="Copy to the sandbox").click()
-    opened.value.get_by_text("This is a copy of your experiment").wait_for()
+    opened.value.locator("#workspace").get_by_text("This is a copy of your experiment").wait_for()
     opened.value.close()
 
     visitor.save()

@@ -150,7 +150,7 @@ def run_a_lesson(browser, host):
     browser.click(".lesson a", "Your first cluster")
     browser.wait_for(IDLE)
     browser.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
-    browser.wait_for_text("#k8slab-dock .k8slab-view", "5 Running")  # three of hello, and two of cache
+    browser.wait_for_text("#k8slab-dock .k8slab-view", "3 Running")  # the replicas of the challenge
 
 
 def check_an_exercise(browser, host):

@@ -40,7 +40,9 @@ def test_only_the_authors_copy_proposes_checks(folder, tmp_path):
 
 def test_without_the_grader_the_author_is_told_to_install_it(folder, monkeypatch):
     monkeypatch.setattr(rehearsal, "has_grader", lambda: False)
-    assert "papermill" in Exercise("web", folder).propose().reply["message"]
+    message = Exercise("web", folder).propose().reply["message"]
+    # The command names the extra's packages, or the extra itself if k8slab runs from source.
+    assert "pip install" in message and ("papermill" in message or '".[grading]"' in message)
 
 
 def test_check_reads_the_authors_checks_anew(folder):
