@@ -3,6 +3,7 @@
 import json
 
 import pytest
+import yaml
 
 from k8slab.classroom.grader.authoring.selfcheck import rubric_of, settings_for, submitted
 from k8slab.classroom.grader.authoring.wrong_solutions import RightSolution, WrongSolution, load_right, load_wrong
@@ -44,6 +45,15 @@ def graded(template, settings):
     return lambda *cells: grade(template, settings, notebook(SETUP, *cells, base={}))
 
 
+def hidden_requirements(exercise):
+    """Name the requirements that the course's checks.yaml has, and the handout's does not."""
+    path = exercise / "checks.yaml"
+    if not path.exists():
+        return set()
+    requirements = yaml.safe_load(path.read_text(encoding="utf-8"))
+    return {name for name, requirement in requirements.items() if requirement.get("hidden")}
+
+
 def compare_with_the_grader(name, solution, template, folder):
     exercise = EXERCISES / name
     solved = solution.notebook(read_exercise(exercise))
@@ -55,7 +65,9 @@ def compare_with_the_grader(name, solution, template, folder):
     (submission,) = submitted({solution.name: solved}, folder)
     result = grade_one(submission, settings, template)
     assert result.tests, result.message
-    assert found.verdicts == {test["name"]: (test["status"] == "passed", test["output"]) for test in result.tests}
+    hidden = hidden_requirements(exercise)
+    public = [test for test in result.tests if test["name"] not in hidden]
+    assert found.verdicts == {test["name"]: (test["status"] == "passed", test["output"]) for test in public}
     assert isinstance(solution, WrongSolution) or not lost(result)
 
 
