@@ -150,7 +150,9 @@ def run_a_lesson(browser, host):
     browser.click(".lesson a", "Your first cluster")
     browser.wait_for(IDLE)
     browser.evaluate("void jupyterapp.commands.execute('notebook:run-all-cells')")
-    browser.wait_for_text("#k8slab-dock .k8slab-view", "3 Running")  # the replicas of the challenge
+    browser.wait_for_text("#k8slab-dock .k8slab-view", "Rebooted")
+    # The challenge creates three replicas and advances only a fork, so they do not start in the lab.
+    browser.wait_for_text("#k8slab-dock .k8slab-view", "3 ContainerCreating")
 
 
 def check_an_exercise(browser, host):
