@@ -23,6 +23,8 @@ from k8slab.cli import main
 
 FILE_COMMANDS = {"cd": os.chdir, "mkdir": os.mkdir, "cp": shutil.copy}
 RAISED = "The example raised"
+#: The calls that run a lab's clock in real time. After them, the lab's time depends on the machine's load.
+REAL_TIME_CALLS = (".play(", ".serve(")
 
 
 def run_doctest(code):
@@ -67,9 +69,10 @@ def run(shell, kind, code, path):
     return shell.user_ns
 
 
-def describe(name, lab):
+def describe(name, lab, ran_in_real_time):
     """Print a lab's time and Pods, which are the only result of many examples."""
-    print(f"{name} is at {lab.now:.1f} s")
+    if not ran_in_real_time:
+        print(f"{name} is at {lab.now:.1f} s")
     with lab.lock:
         pods = lab.at().list("pods")
     for pod in pods:
@@ -83,11 +86,12 @@ def describe(name, lab):
 def result_of(shell, kind, code, path):
     """Return what an example prints, displays and raises, the state of its labs, and the new files."""
     output, before = io.StringIO(), set(Path.cwd().iterdir())
+    ran_in_real_time = any(call in code for call in REAL_TIME_CALLS)
     with redirect_stdout(output), redirect_stderr(output):
         try:
             for name, value in sorted(run(shell, kind, code, path).items()):
                 if isinstance(value, k8slab.Lab) and not name.startswith("_"):
-                    describe(name, value)
+                    describe(name, value, ran_in_real_time)
         except (Exception, SystemExit) as error:
             print(f"{RAISED} {type(error).__name__}: {error}")
         for file in sorted(set(Path.cwd().iterdir()) - before):

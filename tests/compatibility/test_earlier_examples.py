@@ -15,7 +15,7 @@ import pytest
 from k8slab import __version__
 from tests.compatibility import earlier_release
 from tests.compatibility.earlier_release import ROOT
-from tests.compatibility.run_examples import RAISED
+from tests.compatibility.run_examples import RAISED, result_of
 from tests.docs.test_examples import write_moodle_download
 from tests.tiers import thorough_except
 
@@ -88,6 +88,14 @@ def test_the_intended_differences_belong_to_the_previous_release():
     pages = PAGES if INTENDED["release"] == RELEASE else earlier_release.manual(INTENDED["release"])
     for entry in INTENDED.get("difference", []):
         assert entry["page"] in pages and entry["lines"] and entry["reason"], entry
+
+
+def test_a_labs_time_is_a_result_unless_its_clock_ran_in_real_time(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    waited = '>>> lab = Lab(workers=1)\n>>> _ = lab.run("2s")\n'
+    played = waited + ">>> lab.play(speed=10)\n>>> lab.pause()\n"
+    assert result_of(None, "doctest", waited, "") == "lab is at 2.0 s\n"
+    assert result_of(None, "doctest", played, "") == ""
 
 
 def test_an_entry_excuses_only_its_own_lines_and_must_be_needed():
