@@ -27,7 +27,7 @@ with lazy_exports(globals()):
     from k8slab.programs.containers.images.repository import Image
     from k8slab.programs.runtime.program import Program
 
-__version__ = "1.4.0"
+__version__ = "1.5.0.dev0"
 
 __all__ = [
     "APIObject", "AlreadyExists", "ApiError", "Client", "CommandError", "Conflict", "Forbidden", "Image", "Invalid",
