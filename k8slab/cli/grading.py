@@ -149,7 +149,10 @@ def _add_return(commands: Commands) -> None:
     back.add_argument(
         "--assignment", default="", metavar="NAME", help="an assignment of the gradebook (default: the last batch)"
     )
-    back.add_argument("--include-doubtful", action="store_true", help="also return grades whose login is in doubt")
+    back.add_argument(
+        "--accept", action="append", default=[], metavar="ID", help="accept this learner's withheld mark as it is"
+    )
+    back.add_argument("--include-doubtful", action="store_true", help="accept all withheld marks as they are")
     back.add_argument(
         "--replace", action="store_true", help="also replace grades and comments that k8slab did not write"
     )
@@ -271,10 +274,11 @@ def _regrade(arguments: argparse.Namespace) -> int:
 
 
 def _return(arguments: argparse.Namespace) -> int:
-    from k8slab.classroom.grader.commands.returning import return_grades
+    from k8slab.classroom.grader.commands.returning import Acceptance, return_grades
 
     exports = [Path(path) for path in arguments.exports]
-    options = arguments.column, arguments.formats, arguments.include_doubtful, arguments.assignment
+    acceptance = Acceptance(arguments.accept, arguments.include_doubtful)
+    options = arguments.column, arguments.formats, acceptance, arguments.assignment
     for line in return_grades(Path(arguments.grades), exports, Path(arguments.out), *options, arguments.replace):
         say(line)
     return 0

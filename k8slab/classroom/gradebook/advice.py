@@ -7,7 +7,8 @@ from k8slab.classroom.grader.model.warning import Cause, GradingWarning, as_warn
 _ONE_FOLDER_EACH = "add a zip with a folder for each learner"
 _OWN_POINTS = "If that is wrong, give the points on the learner's page."
 _ADVICE = {
-    Cause.PROPOSAL: "{text} Confirm or reject them on the term's page.",
+    Cause.PROPOSAL: "{text} If that is wrong, press Two people on the term's page.",
+    Cause.GUESSED_ROW: "{text} Press Grade, and then answer under Matches to confirm on the term's page.",
     Cause.CLASS_FOLDER: f"{{text}} If it is one learner's, {_ONE_FOLDER_EACH}.",
     Cause.CANVAS_USER: f"{{text}} If they are from several learners, {_ONE_FOLDER_EACH}.",
     Cause.LEARNER_FOLDER: f"{{text}}, {_ONE_FOLDER_EACH}.",
@@ -19,11 +20,12 @@ _ADVICE = {
     Cause.UNKNOWN_EXERCISE: "{text} Give the points on the learner's page.",
     Cause.YAML_BESIDE: "{text} To grade the YAML files beside it instead, enter their path on the learner's page.",
     Cause.LOGIN_DOUBT: "{text} Decide on the learner's page.",
-    Cause.UNLISTED_LOGIN: "{text} You can confirm or reject each on the learner's page.",
+    Cause.UNLISTED_LOGIN: "{text} If it is somebody else's, answer No on the learner's page.",
     Cause.NO_LOGIN: "{text} If a learner had another login, enter it on their page.",
     Cause.UNKNOWN_TIME: (
-        "{text} For Moodle, add the grading worksheet and grade again; otherwise adjust the points yourself."
+        "{text} For Moodle, add the current worksheet and grade again; otherwise deduct any penalty yourself."
     ),
+    Cause.LATE: "{text} Enter it as negative points under The whole exercise.",
     Cause.LOST_WORK: "{text} If that is wrong, add their submission and grade again.",
     Cause.COLUMN: "{text} on the Publish page of the assignment",
     Cause.GROUP_FEEDBACK: "{text} Upload their pages from feedback-pages.zip by hand.",

@@ -10,6 +10,7 @@ from functools import cache
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup
+from msgspec.structs import replace
 
 from k8slab.base.hub_client.logins import short_login
 from k8slab.classroom.gradebook.advice import worded
@@ -60,6 +61,7 @@ def _environment() -> Environment:
     made = Environment(loader=loader, autoescape=True, undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True)
     made.filters |= {"marked": with_code, "sentence": sentence, "points": points, "time": time_text, "late": late_text}
     made.filters["advice"] = worded
+    made.filters["with_step"] = lambda one: worded(replace(one.warning, text=sentence(one.warning.text)))
     made.filters["message"] = lambda text: with_code(sentence(text))
     made.filters["short_login"] = short_login
     made.filters["quoted"] = quoted

@@ -27,9 +27,9 @@ def zipped(files):
     return data.getvalue()
 
 
-def worksheet(columns, *rows, status="Submitted for grading"):
+def worksheet(columns, *rows, status="Submitted for grading", day=9):
     """Return Moodle's worksheet. Each row has a participant's number, a name, and a cell for each of the columns."""
-    lines = [f"Participant {row},{status},,10.00,Yes,2026-03-09 10:00," for row in rows]
+    lines = [f"Participant {row},{status},,10.00,Yes,2026-03-{day:02} 10:00," for row in rows]
     return "\n".join([",".join(filter(None, ("Identifier,Full name", columns, TITLES))), *lines]).encode()
 
 
@@ -55,12 +55,12 @@ class QuickInstructor(Instructor):
     def grade(self, name=NAME):
         assert self.do("assignment", "grade", name=name) == ""
 
-    def moodle(self, name, columns, scores):
+    def moodle(self, name, columns, scores, day=9):
         """Grade a download with its worksheet. ``scores`` has a score, or None, by the start of each row."""
         folders = {"{1}_{0}_assignsubmission_file".format(*row.split(",")): one for row, one in scores.items()}
         work = {f"{folder}/a.ipynb": answer(score, name) for folder, score in folders.items() if score is not None}
         self.drop(f"{name}.zip", zipped(work), name)
-        self.drop(f"{name}.csv", worksheet(columns, *scores), name)
+        self.drop(f"{name}.csv", worksheet(columns, *scores, day=day), name)
         self.grade(name)
 
 

@@ -110,13 +110,13 @@ def test_only_a_zero_for_unread_work_waits(instructor_at, tmp_path, file):  # no
     assert list(concerns(you)) == ["concern:readme"]
 
 
-def test_the_command_returns_such_a_mark_and_warns(you, tmp_path):
+def test_the_command_withholds_such_a_mark_too(you, tmp_path):
     you.store(result("a", 0))
     by_page(you)
     you.store(result("a", 10))
     said = "\n".join(return_grades(you.site.folder, [], tmp_path / "back", "", []))
     assert re.search(r"warning: Needs attention.*\n  a in self-healing: .*10 of 10", said)
-    assert you.marks() == {"a": "6 published"} and concerns(you)
+    assert you.marks() == {"a": "undecided"} and concerns(you)
 
 
 @pytest.mark.parametrize("more", [[], ["quota"]])

@@ -70,7 +70,7 @@ def test_a_hubs_login_is_no_systems_number_and_a_guess_is_asked_once(hub):
     rows = "7,Learner B,b@example.edu", "8,Learner C,c@example.edu"
     hub.drop("sheet.csv", worksheet(MAIL, *rows))
     hub.drop("canvas.csv", f"{CANVAS}Learner B,7,,b,S,\nLearner C,8,,c,S,\n")
-    assert returned(hub, "sheet.csv", MAIL, "Grade") == {"c@example.edu": "9"}
+    assert returned(hub, "sheet.csv", MAIL, "Grade") == {}
     assert returned(hub, "canvas.csv", "SIS Login ID", "Week 1 (5)") == {"c": "9"}
     assert "the address c@example.edu begins with c" in hub.get("publish")
     reply(hub, "confirm", "c", "c@example.edu")
@@ -92,12 +92,14 @@ def test_a_row_that_resembles_two_logins_gets_no_mark_although_only_one_has_work
     hub.do("", "add-learner", name="", id="b")
     hub.site.is_hub = True
     hub.drop("sheet.csv", worksheet("ID number,Email address", "1,Learner B,7,b@example.edu", "2,C,,c@example.edu"))
+    reply(hub, "confirm", "c", "c@example.edu")
     assert returned(hub, "sheet.csv", MAIL, "Grade") == {"c@example.edu": "9"}
 
 
 def test_a_rejected_guess_gets_no_mark(hub):
     hub.drop("sheet.csv", worksheet("ID number,Email address", "1,Learner B,7,b@example.edu", "2,C,,c@example.edu"))
-    assert returned(hub, "sheet.csv", MAIL, "Grade") == {"b@example.edu": "4", "c@example.edu": "9"}
+    assert returned(hub, "sheet.csv", MAIL, "Grade") == {}
+    reply(hub, "confirm", "c", "c@example.edu")
     reply(hub, "reject", "7", "b@example.edu")
     assert returned(hub, "sheet.csv", MAIL, "Grade") == {"c@example.edu": "9"}
 
@@ -136,7 +138,7 @@ def test_a_rejected_guess_gives_back_the_work_with_its_points(you, is_list_first
     assert not proposals(you) and "guess" not in you.get("publish") and "Needs attention" not in you.get("", name="")
 
 
-def test_a_script_keeps_its_guesses_with_a_warning_until_identities_csv_answers(tmp_path, monkeypatch, capsys):
+def test_a_script_withholds_its_guesses_until_identities_csv_answers(tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(grade, "_run", _run)
     monkeypatch.chdir(tmp_path)
     (tmp_path / "class.csv").write_text(CLASS)
@@ -147,12 +149,13 @@ def test_a_script_keeps_its_guesses_with_a_warning_until_identities_csv_answers(
     def run():
         batch.grade_folder(Path("work.zip"), None, checks, Path("out"), rosters=[Path("class.csv")], trust=True)
         rows = csv.DictReader(io.StringIO((tmp_path / "out/grades.csv").read_text("utf-8-sig")))
-        return [row["student_id"] for row in rows], "These matches are guesses" in "".join(capsys.readouterr())
+        withheld = {row["student_id"]: bool(row["withheld"]) for row in rows}
+        return withheld, "It is only a guess that a is a@example.edu" in "".join(capsys.readouterr())
 
-    assert run() == run() == (["a@example.edu", "b@example.edu"], True)
+    assert run() == run() == ({"a@example.edu": True, "b@example.edu": True}, True)
     table = tmp_path / "out/identities.csv"
     table.write_text(table.read_text("utf-8-sig").replace(",a,,", ",a,no,").replace(",b,,", ",b,yes,"))
-    assert run() == (["a", "b@example.edu"], False)
+    assert run() == ({"a": False, "b@example.edu": False}, False)
 
 
 def test_revealed_names_join_the_class_list_also_without_a_submission(you):
@@ -181,6 +184,7 @@ def test_points_follow_a_new_name_in_a_download_without_a_list(you, paths):
     you.mark(*term(you), 1)
     you.drop("work.zip", zipped({paths[1]: answer(7)}))
     you.grade()
+    accept_all(you)
     assert list(term(you).values()) == ["8 missing"]
 
 

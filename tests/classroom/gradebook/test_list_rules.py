@@ -5,7 +5,7 @@ import re
 import pytest
 
 from tests.classroom.gradebook.quick_grading import answer, instructor_at, zipped  # noqa: F401
-from tests.classroom.gradebook.test_people import accept_all, act, term
+from tests.classroom.gradebook.test_people import accept_all, act, confirm_matches, term
 
 BLACKBOARD = "Last Name,First Name,Username,Student ID,Last Access\nOne,Learner,lo1,01001,\nPerson,Second,sp2,01002,\n"
 #: Each names the learner `lo1`: as listed, as a spreadsheet saves it, in wide digits, by a former and a merged ID.
@@ -27,6 +27,7 @@ def grade_late(you, *logins):
     files = {f"Week 1_{login}_attempt_2026-03-12-10-00-00_a.ipynb": answer(10) for login in logins}
     you.drop("work.zip", zipped(files))
     you.grade()
+    confirm_matches(you)
 
 
 @pytest.mark.parametrize("identifier", IDENTIFIERS)
@@ -113,6 +114,7 @@ def test_two_people_may_have_one_number_with_different_zeros(instructor_at, tmp_
     you.drop("second.csv", "id,name,email\n1,Second Person,sp2@example.edu\n", name="")
     you.drop("work.zip", zipped({"lo1.ipynb": answer(3), "sp2.ipynb": answer(7)}))
     you.grade()
+    confirm_matches(you)
     assert term(you) == {"01": "3 missing", "1": "7 missing"}
 
 

@@ -107,7 +107,7 @@ def test_the_later_of_a_row_and_a_mark_counts(you):
 
 
 def test_a_regrade_keeps_a_mark_also_under_a_new_id(you):
-    origin = Origin(system="Moodle", place="C_7_assignsubmission_file/a.ipynb")
+    origin = Origin(system="Moodle", when="2026-03-09 10:00", place="C_7_assignsubmission_file/a.ipynb")
     you.store(result("C_7", 0, origin=origin))
     you.mark("C_7", 3)
     assert "given for other work" not in you.get("publish")
@@ -122,10 +122,10 @@ def test_a_resubmission_in_a_later_download_does_not_wipe_the_punctual_mark(you)
 
     you.store(moodle(7, "first", "2026-03-09 10:00"))
     you.store(moodle(10, "second", "2026-03-09 10:00"))
-    assert "c seems newer than the worksheet" in you.get("assignment")
+    assert you.marks()["c"] == "undecided" and "its submission time has not" in you.get("publish")
     # Both downloads get the time of the new worksheet, and a fixed check has changed the first result.
     you.store(moodle(8, "first", "2026-03-14 10:00"), moodle(10, "second", "2026-03-14 10:00"))
-    assert you.marks()["c"] == "6 unpublished, late" and "seems newer" not in you.get("assignment")
+    assert you.marks()["c"] == "6 unpublished, late"
     you.assign(name=NAME, late="hard")
     you.store(moodle(10, "second", "2026-03-14 10:00"))
     assert you.marks()["c"] == "8 unpublished" and "too late for any points" in you.get("publish")
@@ -195,7 +195,7 @@ def test_text_stays_text(you):
 
 
 def test_a_canvas_gradebook_gets_each_assignment_in_its_own_column(you):
-    you.store(result("a", 9, origin=Origin(system="Moodle", key="2")))
+    you.store(result("a", 9, origin=Origin(system="Moodle", key="2", when="2026-03-09 10:00")))
     head = "Student,ID,SIS User ID,SIS Login ID,Section,Week 10 (12),Week 1 (11)\n    Points Possible,,,,,10,100\n"
     assert you.do("", "upload", f"{head}A,1,,a,One,7,\n".encode(), file="canvas.csv") == ""
     assert you.get("filled", file="canvas.csv", download=1).endswith(

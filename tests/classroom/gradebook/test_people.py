@@ -43,8 +43,15 @@ def act(you, action, learner, **form):
 
 
 def accept_all(you, name=NAME):
-    concerns = re.findall(r'name="(concern:[^"]*)" value="([^"]*)"', you.get("publish", name=name))
-    return you.do("publish", "accept", name=name, **{html.unescape(key): value for key, value in concerns})
+    concerns = {}
+    for key, value in re.findall(r'name="(concern:[^"]*)" value="([^"]*)"', you.get("publish", name=name)):
+        concerns.setdefault(html.unescape(key), []).append(value)
+    return you.do("publish", "accept", name=name, **concerns)
+
+
+def confirm_matches(you):
+    asked = re.findall(r'name="proposal" value="(\w+)"', you.get("", name=""))
+    assert not asked or you.do("", "answer-proposals", name="", all="on", proposal=asked) == ""
 
 
 def test_a_plain_list_enrols_its_learners_and_its_removal_keeps_only_those_with_another_reason(you):
@@ -53,6 +60,7 @@ def test_a_plain_list_enrols_its_learners_and_its_removal_keeps_only_those_with_
     you.drop("a.ipynb", answer(10))
     you.drop("sheet.csv", worksheet(MAIL, "1,Learner B,b@example.edu"), name="quota")
     you.grade()
+    confirm_matches(you)
     assert term(you) == {"a@example.edu": "10 missing"} | {f"{one}@example.edu": "missing missing" for one in "bcd"}
     you.do("", "remove-upload", name="", file="class.csv")
     assert list(term(you)) == [f"{one}@example.edu" for one in "abc"]
@@ -121,7 +129,7 @@ def test_a_match_by_name_alone_waits_once_and_can_be_refused(you):
     assert term(you) == {"Participant_1": "4 undecided", "Participant_2": "6 undecided"}
     assert "This is somebody else" in you.get("marking", name="quota", learner="Participant_2")
     assert act(you, "separate", "Participant_2", other="Participant_8") == accept_all(you, "quota") == ""
-    you.moodle("quota", "", {"7,Learner A": 9, "8,Learner B": 3})
+    you.moodle("quota", "", {"7,Learner A": 9, "8,Learner B": 3}, day=10)
     assert term(you) == {"Participant_1": "4 9", "Participant_2": "6 missing", "Participant_8": "missing 3"}
     assert "Needs attention" not in you.get("", name="")
 
@@ -130,7 +138,7 @@ def test_a_file_with_only_a_persons_name_needs_attention_until_that_is_accepted(
     you.drop("class.csv", CLASS, name="")
     you.drop("work.zip", zipped({"Learner A.ipynb": answer(10), "b.ipynb": answer(5)}))
     you.grade()
-    assert [term(you)[f"{one}@example.edu"] for one in "ab"] == ["undecided missing", "5 missing"]
+    assert [term(you)[f"{one}@example.edu"] for one in "ab"] == ["undecided missing", "undecided missing"]
     assert accept_all(you) == ""
     you.drop("Learner A.ipynb", answer(7, "quota"), name="quota")
     you.grade("quota")
@@ -340,6 +348,7 @@ def test_work_stays_with_a_learner_whose_address_is_no_longer_in_a_list(you):
     act(you, "withdraw", "b@example.edu", accept="yes")
     you.drop("class.csv", listed.format("new"), name="")
     you.grade()
+    confirm_matches(you)
     assert term(you) == {"new@example.edu": "10 missing"}
 
 
@@ -402,6 +411,7 @@ def test_work_that_was_graded_during_a_merge_is_not_missing_afterwards(you):
     assert term(you)["a@example.edu"] == "not graded missing"
     assert "Learner A" in you.get("person", name="", learner="a@example.edu").partition("<main")[0]
     you.grade()
+    confirm_matches(you)
     assert [term(you)[f"{one}@example.edu"] for one in "ab"] == ["7 missing", "9 missing"]
 
 
@@ -476,7 +486,7 @@ def test_a_published_mark_stays_with_an_assignment_that_gets_points_of_its_own(y
 def test_a_withdrawn_learners_work_outlasts_a_download_without_it(you):
     you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 4, "2,Learner B,b@example.edu": 9})
     act(you, "withdraw", "b@example.edu", accept="yes")
-    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 6})
+    you.moodle(NAME, MAIL, {"1,Learner A,a@example.edu": 6}, day=10)
     assert act(you, "withdraw", "b@example.edu", accept="no") == ""
     assert term(you) == {"a@example.edu": "6 missing", "b@example.edu": "9 missing"}
 

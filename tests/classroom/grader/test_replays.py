@@ -273,7 +273,7 @@ def returned(grades, system, place):
     (result,) = read_all(grades)
     result.origin = msgspec.structs.replace(result.origin, system=system, place=place)
     write_all([result], grades)
-    list(return_all(grades, [], grades / "back", "", []))
+    list(return_all(read_all(grades), grades, [], grades / "back", "", []))
     with zipfile.ZipFile(next(grades.glob("back/*.zip"))) as archive:
         return {name.rpartition("/")[2]: archive.read(name) for name in archive.namelist()}
 

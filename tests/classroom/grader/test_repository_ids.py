@@ -10,6 +10,7 @@ from k8slab.classroom.gradebook.local import open_site
 from k8slab.classroom.gradebook.runner import Options
 from k8slab.classroom.grader.commands.batch import grade_folder
 from k8slab.classroom.grader.commands.regrade import regrade
+from k8slab.classroom.grader.commands.returning import Acceptance, return_grades
 from k8slab.classroom.grader.export.answer_tables import write_logins
 from k8slab.classroom.grader.export.grade_tables import write_all
 from k8slab.classroom.grader.intake import repository_ids
@@ -169,3 +170,12 @@ def test_files_that_name_no_exercise_are_graded_as_that_of_most_learners(room, c
     write(Path("in"), repository("di", "second"))
     assert any("graded as second, like most of the class: cy." in line for line in regrade(Path("grades")))
     assert scores() == dict.fromkeys(["ada", "bo", "cy", "di"], 1)
+
+
+def test_the_end_of_a_repositorys_name_is_a_guess_until_it_is_accepted(room):
+    write(Path(), {"in/my-shop-mary-ann/k8s/job.yaml": JOB, "list.csv": "login\nann\n"})
+    assert grade(rosters=[Path("list.csv")]) == {"ann": 1}
+    assert "only a guess" in read_all(Path("grades"))[0].withheld
+    list(return_grades(Path("grades"), [], Path("back"), "", [], Acceptance(["ann"])))
+    assert next(regrade(Path("grades"))) == "no grades changed"
+    assert read_all(Path("grades"))[0].withheld == ""

@@ -22,7 +22,6 @@ from k8slab.classroom.grader.export.result_rows import ResultRows
 from k8slab.classroom.grader.export.return_grades import write_returned
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, remember_filled
 from k8slab.classroom.grader.export.term_table import read_table
-from k8slab.classroom.grader.intake.proposal_texts import guess_warnings
 from k8slab.classroom.grader.lms.columns import titled_columns
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import Result
@@ -134,7 +133,7 @@ def filled_list(request: Request) -> Response:
         notes += [f"{title}: the mark of {one.learner} is withheld" for one in everyone if one.is_withheld]
     if request.text("download"):
         return Response(export.data(), filename=name)
-    notes += map(worded, guess_warnings(list(dict.fromkeys(export.guesses))))
+    notes += map(worded, dict.fromkeys(export.withheld))
     notes = [_without(chosen.path.parent, note) for note in notes]
     return request.show("filled", file=name, notes=notes, compared=compared, system=roster.layout.system)
 
@@ -231,8 +230,8 @@ def _add_list(request: Request, made: Lists, columns: GradeColumns, listed: _Lis
         if not column:
             title = columns.chosen.get(definition.assignment.name, definition.assignment.title)
             raise K8sLabError(f"{name} has no single column called {title}. Choose the column for the marks.")
-    filled = give_back(results, roster.path, column, ReturnedMarks(request.book, listed.number), by_name=False)
-    if filled.entries:
+    filled = give_back(results, roster.path, column, ReturnedMarks(request.book, listed.number))
+    if filled.entries or filled.withheld:
         made.filled[name] = filled._replace(notes=[_without(roster.path.parent, note) for note in filled.notes])
         made.chosen.update({name: column} if column else {})
     elif not newer:

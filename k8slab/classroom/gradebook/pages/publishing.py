@@ -9,7 +9,7 @@ from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.export import publication
 from k8slab.classroom.grader.export.term_table import duplicates_in, read_table
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
-from k8slab.classroom.grader.record import values
+from k8slab.classroom.grader.record import accepting, values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.classroom.grader.record.run_warnings import warnings_of
@@ -49,18 +49,16 @@ def _without_mark(request: Request) -> list[Standing]:
 
 def accept(request: Request) -> Response:
     """Let the marks of one learner, or of all that the form lists, stand in spite of the concerns that it showed."""
-    standings, accepted = request.standings, {}
+    standings = request.standings
     listed = [name.removeprefix("concern:") for name in request.visit.arguments if name.startswith("concern:")]
-    for learner in map(request.known_learner, [request.text("accept")] if request.text("accept") else listed):
-        accepted[learner] = [concern for concern in standings.of(learner).concerns if concern.id]
-        if {concern.id for concern in accepted[learner]} != set(request.texts(f"concern:{learner}")):
-            raise K8sLabError(f"the mark of {learner} has changed since you opened the page: look at it again")
-    whom = next(iter(accepted)) if len(accepted) == 1 else f"{len(accepted)} learners"
+    learners = map(request.known_learner, [request.text("accept")] if request.text("accept") else listed)
+    everyone = [standings.of(learner) for learner in learners]
+    for one in everyone:
+        if {concern.id for concern in one.concerns if concern.id} != set(request.texts(f"concern:{one.learner}")):
+            raise K8sLabError(f"the mark of {one.learner} has changed since you opened the page: look at it again")
+    whom = everyone[0].learner if len(everyone) == 1 else f"{len(everyone)} learners"
     with request.change(f"Accepted the points of {whom} in {standings.assignment.title}"):
-        for learner, concerns in accepted.items():
-            key = Key(standings.assignment.name, learner)
-            earlier = request.book.get(values.ACCEPTED, key) or []
-            request.book.put(values.ACCEPTED, key, [*earlier, *(concern.id for concern in concerns)])
+        accepting.accept(request.book, standings.assignment.name, everyone)
     return request.redirect(request.page, name=request.text("name"), learner=request.text("learner"))
 
 

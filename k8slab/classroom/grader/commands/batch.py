@@ -14,6 +14,7 @@ from k8slab.classroom.grader.commands import summary
 from k8slab.classroom.grader.export import answer_tables, kept_batches
 from k8slab.classroom.grader.export.grade_tables import keep_edited_table
 from k8slab.classroom.grader.export.grades_folder import with_feedback, write_batch
+from k8slab.classroom.grader.export.publication import with_reasons
 from k8slab.classroom.grader.export.returned_marks import change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.intake.batch_options import Order, absolute
@@ -170,11 +171,13 @@ def grade_all(
         graded.exercises = sorted({*graded.exercises, *_named_by(own, rules)})
         _store(book, graded, out, order, rules, is_new)
         marks = marks_of_batch(book, graded, order, own, has_totals=not rules.exercise)
+        chosen = summary.standings_of(book, graded.exercises)
+        marks = marks._replace(listed=with_reasons(marks.listed, chosen))
 
         warnings = [*still_true(graded.warnings, marks.listed), *on_encodings, *marks.warnings]
         if not is_trial:
             warnings += _export(book, graded, marks, warnings, out, order, rules.instructions)
-        notes = [*summary.notes(graded, marks.listed, warnings, main), *summary.attention(book, graded.exercises, main)]
+        notes = [*summary.notes(graded, marks.listed, warnings, main), *summary.attention_of(chosen, main)]
     if kept:
         kept_batches.remove_pages(out, kept, with_feedback(marks.listed))
         notes.append(f"the marks and feedback that were in {out} are now in {kept}")

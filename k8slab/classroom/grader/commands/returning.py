@@ -3,23 +3,27 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from k8slab.base import storage
 from k8slab.classroom.grader.commands import summary
 from k8slab.classroom.grader.export import publication
 from k8slab.classroom.grader.export.grade_tables import TABLE
 from k8slab.classroom.grader.export.import_file import GRADEBOOKS
+from k8slab.classroom.grader.export.publication import Chosen
 from k8slab.classroom.grader.export.return_grades import return_all
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks, change_before
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.lms.columns import titled_columns
 from k8slab.classroom.grader.lms.roster import Roster
-from k8slab.classroom.grader.model.result import Result, best
+from k8slab.classroom.grader.model.result import UNDECIDED, Result, best
+from k8slab.classroom.grader.model.submission import same_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record import earlier_batches, excuses, table_files
+from k8slab.classroom.grader.record import accepting, earlier_batches, excuses
 from k8slab.classroom.grader.record.database import (
     Gradebook,
     has_gradebook,
@@ -31,7 +35,7 @@ from k8slab.classroom.grader.record.database import (
 from k8slab.classroom.grader.record.definitions import find_definition, read_definitions
 from k8slab.classroom.grader.record.grade_columns import GradeColumns
 from k8slab.classroom.grader.record.importing import follow_folder
-from k8slab.classroom.grader.record.standings import Standing, Standings, read_learners
+from k8slab.classroom.grader.record.standings import Standings, read_learners
 from k8slab.classroom.grader.record.tables import unused_rows
 from k8slab.classroom.grader.record.values import Definition
 from k8slab.errors import K8sLabError
@@ -41,18 +45,33 @@ from k8slab.errors import K8sLabError
 USED = "pages used"
 _ADVICE = {
     Cause.NOT_RETURNED: "  {text}",
-    Cause.PROPOSAL: "warning: {text} To settle each, grade with this list as --roster, and answer in {logins}.",
+    Cause.GUESSED_ROW: "warning: {text} If that is right, add --accept {learner}.",
+    Cause.PASS_FAIL: "warning: {text}",
     Cause.KEPT_GRADE: "warning: {text} To replace what was kept, add --replace.",
     Cause.HELD_KEPT: "warning: {text} Their pages are in {feedback}.",
-    Cause.HELD_UNDECIDED: "warning: {text} {report} says what to decide.",
-    Cause.HELD_DOUBT: "warning: {text} Settle them in {logins} and regrade, or add --include-doubtful.",
     Cause.NO_SYSTEM: (
         "{text} Send each learner the files in {feedback} that begin with their ID. The points are in {table}."
     ),
     Cause.GROUP_FEEDBACK: "warning: {text} Upload their pages from {feedback} by hand.",
     Cause.UNSENT: "warning: {text} Send them their pages from the folder `feedback` yourself.",
 }
-Chosen = list[tuple[Standings, list[Standing]]]
+
+
+class Acceptance(NamedTuple):
+    """The learners whose marks the instructor accepts as they are, by ID, or all of them."""
+
+    learners: Sequence[str] = ()
+    is_all: bool = False
+
+    def among(self, known: Collection[str]) -> set[str]:
+        """Return the accepted ones of some learners. Raises K8sLabError for an ID that none of them has."""
+        found = set(known) if self.is_all else set()
+        for typed in self.learners:
+            similar = [one for one in known if same_id(one) == same_id(typed)]
+            if typed not in known and len(similar) != 1:
+                raise K8sLabError(f"--accept: no learner with a mark has the ID {typed!r}: copy it from {TABLE}")
+            found.add(typed if typed in known else similar[0])
+        return found
 
 
 def return_grades(
@@ -61,7 +80,7 @@ def return_grades(
     out: Path,
     column: str,
     formats: Sequence[str],
-    doubtful: bool = False,
+    acceptance: Acceptance = Acceptance(),  # noqa: B008
     name: str = "",
     replace: bool = False,
 ) -> Iterator[str]:
@@ -71,10 +90,7 @@ def return_grades(
     """
     folder = earlier_batches.main_folder(grades)
     if not has_gradebook(folder) and not (name and earlier_batches.batches(folder)):
-        # An uploaded folder has marks from the pages in its files, but not the gradebook that they came from.
-        unknown = ReturnedMarks(replaces_all=replace)
-        written = return_all(grades, exports, out, column, formats, doubtful, lambda _: unknown)
-        yield from _worded(written, grades, grades)
+        yield from _return_files(grades, exports, out, column, formats, acceptance, replace)
         return
     if is_writable := os.access(folder, os.W_OK):
         require_unlocked(folder)
@@ -88,27 +104,68 @@ def return_grades(
         lists = {path: excuses.Source(ClassList([path]), change_before(book, path)) for path in exports}
         rosters = [one.listed.rosters[0] for one in lists.values()]
         columns = _columns_of_pages(book, definitions[0], rosters) if only and not column else {}
-        # The marks depend on the lists' excuses, which must not be stored while the command can still be refused.
+        # The marks depend on the lists' excuses and on what is accepted. Neither may be stored while the command can
+        # still be refused.
         with book.dry_run():
             _follow_excuses(book, lists.values(), only, column)
-            chosen = _standings(book, definitions)
+            before = chosen = _standings(book, definitions)
+            if accepted := acceptance.among({one.learner for _, everyone in before for one in everyone if one.result}):
+                _accept(book, before, accepted)
+                chosen = _standings(book, definitions)
         source = grades if not (name or book.note(USED)) and _is_current(grades, chosen) else scratch
         if source == scratch:
             publication.export(book, chosen, scratch)
+        marks = publication.with_reasons(earlier_batches.read_all(source), chosen)
         returned = {path: ReturnedMarks(book, one.downloaded, replace) for path, one in lists.items()}
-        lines = list(return_all(source, exports, out, column, formats, doubtful, returned.__getitem__, columns))
-        # The lines refer to the returned files, so the instructor needs those that the grades folder lacks.
-        shown = out / "marks" if source == scratch else grades
+        lines = list(return_all(marks, source, exports, out, column, formats, returned.__getitem__, columns, accepted))
+        # The lines refer to files that the instructor may send, so these must be current and lack the withheld marks.
+        shown = out / "marks" if source == scratch or any(one.withheld for one in marks) else grades
         if shown != grades:
             publication.export(book, chosen, shown)
         with book.change(local_author(), "Updated the excuses from Canvas's lists"):
             _follow_excuses(book, lists.values(), only, column)
-        _record(book, chosen, earlier_batches.results_in(source))
+        with book.change(local_author(), f"Accepted the points of {', '.join(acceptance.learners) or 'all learners'}"):
+            _accept(book, before, accepted)
+        _record(book, chosen, marks)
         for path in exports:
             # A returned file may be the next input, whose time must show that it has these marks.
             (out / path.name).touch()
         notes = [*(f"warning: {line}" for line in unused_rows(book)), *summary.attention_of(chosen, folder)]
-    yield from (*_worded(lines, grades, shown), *notes)
+    yield from (*_worded(lines, shown), *notes)
+
+
+def _return_files(
+    grades: Path,
+    exports: Sequence[Path],
+    out: Path,
+    column: str,
+    formats: Sequence[str],
+    acceptance: Acceptance,
+    replace: bool,
+) -> Iterator[str]:
+    """Return the marks in the files of a folder that has no gradebook, such as an uploaded copy."""
+    marks = earlier_batches.read_all(grades)
+    if any(one.withheld is None for one in marks):
+        # These files do not say which marks are withheld, so a temporary gradebook decides that.
+        with open_copy(earlier_batches.main_folder(grades)) as book:
+            follow_folder(book)
+            marks = publication.with_reasons(marks, standings_of_batch(book, grades))
+    accepted = acceptance.among({one.student or one.learner for one in marks})
+    for one in marks:
+        if one.verdict in (UNDECIDED, "error"):
+            one.withheld = one.withheld or one.message
+        elif (one.student or one.learner) in accepted:
+            one.withheld = ""
+    unknown = ReturnedMarks(replaces_all=replace)
+    yield from _worded(
+        return_all(marks, grades, exports, out, column, formats, lambda _: unknown, {}, accepted), grades
+    )
+    yield from summary.withheld_in(marks)
+
+
+def _accept(book: Gradebook, chosen: Chosen, learners: Collection[str]) -> None:
+    for standings, everyone in chosen:
+        accepting.accept(book, standings.assignment.name, [one for one in everyone if one.learner in learners])
 
 
 def _follow_excuses(book: Gradebook, lists: Iterable[excuses.Source], assignment: str, column: str) -> None:
@@ -154,23 +211,23 @@ def _is_current(batch: Path, chosen: Chosen) -> bool:
     return bool(exported) and content(exported) == content(marks)
 
 
-def _worded(lines: Iterable[str | GradingWarning], grades: Path, marks: Path) -> Iterator[str]:
+def _worded(lines: Iterable[str | GradingWarning], marks: Path) -> Iterator[str]:
     """Yield lines with the command's advice. ``marks`` is the folder that has the returned marks and feedback."""
-    report = grades / earlier_batches.REPORT if marks == grades else "`k8slab gradebook`"
-    places = {"report": report, "logins": grades / table_files.LOGINS}
-    places |= {"feedback": marks / "feedback", "table": marks / TABLE}
-    return (line if isinstance(line, str) else line.worded(_ADVICE, **places) for line in lines)
+    for line in lines:
+        if isinstance(line, str):
+            yield line
+        else:
+            learner = shlex.quote(next(iter(line.learners), ""))
+            yield line.worded(_ADVICE, feedback=marks / "feedback", table=marks / TABLE, learner=learner)
 
 
 def _record(book: Gradebook, chosen: Chosen, returned: list[Result]) -> None:
-    """Publish the marks that are among the returned ones, also those that the pages would withhold."""
+    """Publish the marks that are among the returned ones."""
     points = {(one.exercise, one.student, one.points) for one in returned}
     for standings, everyone in chosen:
         name = standings.assignment.name
         same = [one for one in everyone if one.result and (name, one.learner, one.result.points) in points]
-        plan = publication.plan_of(same)
-        plan.changed.extend(one for one in plan.withheld if one.can_be_accepted)
-        publication.publish(book, standings, plan, local_author())
+        publication.publish(book, standings, publication.plan_of(same), local_author())
 
 
 def standings_of_batch(book: Gradebook, batch: Path, name: str = "") -> Chosen:

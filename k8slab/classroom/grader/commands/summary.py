@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
 
+from msgspec.structs import replace
+
 from k8slab.classroom.grader.export.feedback import sentence
+from k8slab.classroom.grader.export.publication import Chosen
 from k8slab.classroom.grader.model.paths import listed
 from k8slab.classroom.grader.model.plaintext import clean
 from k8slab.classroom.grader.model.result import UNDECIDED, Result, named, who
@@ -15,9 +18,11 @@ from k8slab.classroom.grader.record import table_files
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.earlier_batches import REPORT
-from k8slab.classroom.grader.record.standings import Standing, Standings, read_learners
+from k8slab.classroom.grader.record.standings import UNGRADED, WHY_UNGRADED, Standings, read_learners
 from k8slab.classroom.grader.run import broken_checks
 from k8slab.classroom.grader.run.graded_batch import GradedBatch
+
+_HOW_TO_ACCEPT = "To return a mark as it is, add --accept ID to `k8slab return`, or --include-doubtful for all."
 
 
 def of_marks(results: list[Result], out: Path) -> Iterator[str]:
@@ -29,7 +34,7 @@ def of_marks(results: list[Result], out: Path) -> Iterator[str]:
     labels = [who(result) + (f"  {result.exercise}" if is_mixed else "") for result in results]
     width = max(map(len, labels))
     for label, result in zip(labels, results, strict=True):
-        more = f"  {result.message}" if result.verdict != "graded" else "  (login in doubt)" if result.doubt else ""
+        more = f"  {result.message}" if result.verdict != "graded" else "  (withheld)" if result.withheld else ""
         points = f"{'?' if result.verdict == UNDECIDED else result.points:>5} / {round(result.max_score, 2):g}"
         yield f"{label:{width}}  {points}  {result.verdict}{more}"
     yield from problems
@@ -49,26 +54,41 @@ def notes(batch: GradedBatch, marks: list[Result], warnings: Sequence[GradingWar
         )
 
 
-def attention(book: Gradebook, exercises: Collection[str], main: Path) -> Iterator[str]:
-    """Yield what `attention_of` yields for the assignments that have some exercises."""
+def standings_of(book: Gradebook, exercises: Collection[str]) -> Chosen:
+    """Return the standings in the assignments that have some exercises."""
     definitions = [one for one in read_definitions(book) if not set(exercises).isdisjoint(one.subjects)]
     found = [Standings(book, one, read_learners(book)) for one in definitions]
-    yield from attention_of([(standings, standings.all()) for standings in found], main)
+    return [(standings, standings.all()) for standings in found]
 
 
-def attention_of(chosen: Sequence[tuple[Standings, Sequence[Standing]]], main: Path) -> Iterator[str]:
+def attention_of(chosen: Chosen, main: Path) -> Iterator[str]:
     """Yield whose work gets no mark, and the list **Needs attention**. Learners with the same concern share a line."""
     learners = defaultdict(list)
+    can_accept = False
     for standings, everyone in chosen:
-        with_work = {key.learner for key in standings.results}
+        name, with_work = standings.assignment.name, {key.learner for key in standings.results}
         if left_out := sorted(with_work & (standings.withdrawn | standings.excused)):
             whom = ", ".join(named(standings.names[one], one) for one in left_out)
-            name = standings.assignment.name
             yield clean(f"warning: withdrawn or excused from {name}, so graded but not returned: {whom}")
         for one in everyone:
+            can_accept |= one.can_be_accepted
             for concern in one.concerns:
-                learners[standings.assignment.name, concern.warning.text].append(named(one.name, one.learner))
+                text = str(replace(concern.warning, text=sentence(concern.warning.text)))
+                text += "" if one.is_withheld else " The learner has this mark already."
+                learners[name, text].append(named(one.name, one.learner))
+            if one.state == UNGRADED:
+                learners[name, f"{sentence(WHY_UNGRADED)} Grade again."].append(named(one.name, one.learner))
     if learners:
-        yield f"warning: Needs attention. Accept or change these marks in `k8slab gradebook {main}`:"
+        yield f"warning: Needs attention. These marks are withheld. Settle them here or in `k8slab gradebook {main}`:"
     for (name, text), some in learners.items():
-        yield clean(f"  {', '.join(dict.fromkeys(some))} in {name}: {sentence(text)}")
+        yield clean(f"  {', '.join(dict.fromkeys(some))} in {name}: {text}")
+    if can_accept:
+        yield _HOW_TO_ACCEPT
+
+
+def withheld_in(marks: Iterable[Result]) -> Iterator[str]:
+    """Yield the list **Needs attention** for exported marks."""
+    if withheld := [one for one in marks if one.withheld and not one.part_of]:
+        yield "warning: Needs attention. These marks are withheld:"
+        yield from (clean(f"  {who(one)} in {one.exercise}: {sentence(one.withheld or '')}") for one in withheld)
+        yield _HOW_TO_ACCEPT

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,8 +19,11 @@ from k8slab.classroom.grader.lms.columns import has_title, is_titled, titled_col
 from k8slab.classroom.grader.lms.exports import Column, points
 from k8slab.classroom.grader.lms.roster import Roster
 from k8slab.classroom.grader.model.result import UNDECIDED, WRONG_EXERCISE, Result, best, named, who
-from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning
+from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning, about
 from k8slab.errors import K8sLabError
+
+#: The grades of a column that takes no points. Canvas counts any points above zero as a pass there.
+_PASS_FAIL = {"complete", "incomplete", "pass", "fail"}
 
 
 class ListedMark(NamedTuple):
@@ -54,7 +57,7 @@ class Filled(NamedTuple):
     """A filled-in export: its content, the number of grades entered, notes for the instructor, and the marks.
 
     ``grades`` has what the export had in the filled-in column, by learner, also for those without a mark.
-    ``guesses`` describes each mark whose row only a proposal has found.
+    ``withheld`` has a warning for each mark that the list itself has put in doubt.
     """
 
     data: bytes
@@ -63,7 +66,7 @@ class Filled(NamedTuple):
     system: str
     entries: list[ListedMark]
     grades: Mapping[str, str] = {}
-    guesses: Sequence[str] = ()
+    withheld: Sequence[GradingWarning] = ()
 
 
 def give_back(
@@ -71,24 +74,26 @@ def give_back(
     path: Path,
     column: str = "",
     returned: ReturnedMarks | None = None,
-    *,
-    by_name: bool = True,
+    accepted: Collection[str] = (),
 ) -> Filled:
     """Return the export at ``path`` with grades filled in, as `Export.fill` does it."""
-    export = Export(Roster(path), returned or ReturnedMarks(), by_name=by_name)
+    export = Export(Roster(path), returned or ReturnedMarks(), accepted)
     entries, notes = export.fill(results, column)
     entered = sum(one.is_entered for one in entries)
-    return Filled(export.data(), entered, notes, export.roster.layout.system, entries, export.grades, export.guesses)
+    return Filled(export.data(), entered, notes, export.roster.layout.system, entries, export.grades, export.withheld)
 
 
 class Export:
-    """A learning system's list while marks are entered into it. A name alone finds a row only if ``by_name``."""
+    """A learning system's list while marks are entered into it.
 
-    def __init__(self, roster: Roster, returned: ReturnedMarks, *, by_name: bool = False) -> None:
-        self.roster, self._returned = roster, returned
-        self.rows = ResultRows(roster, returned.people(roster), by_name=by_name)
+    A mark goes into a row that only resembles its learner if a person has ``accepted`` that learner's ID.
+    """
+
+    def __init__(self, roster: Roster, returned: ReturnedMarks, accepted: Collection[str] = ()) -> None:
+        self.roster, self._returned, self._accepted = roster, returned, accepted
+        self.rows = ResultRows(roster, returned.people(roster))
         self.grades: dict[str, str] = {}
-        self.guesses: list[str] = []
+        self.withheld: list[GradingWarning] = []
         #: The rows that the upload must have, by grade column.
         self._changed: dict[int, set[int]] = {}
 
@@ -130,19 +135,35 @@ class Export:
             self._changed.setdefault(target.number, set())
             for learner, own in self.rows.known.items():
                 self.grades[learner] = Present.of(roster.sheet.value(own[0], target.number), "").grade
-            for one in chosen:
+            is_pass_fail = any(roster.sheet.value(row, target.number).casefold() in _PASS_FAIL for row in roster.rows)
+            for one in (one for one in chosen if not one.withheld):
                 row, guess = row_of(one)
-                if problem := _problem(roster, row, one):
-                    notes.append(f"{who(one)} {problem}")
-                if row is not None and _is_settled(one):
+                if row is None:
+                    notes.append(f"{who(one)} is not in the list")
+                elif doubt := self._doubt(one, row, guess, is_pass_fail):
+                    self.withheld.append(doubt)
+                else:
+                    if problem := _problem(roster, row):
+                        notes.append(f"{who(one)} {problem}")
                     entries.append(self._enter(row, target, one, rounding, bool(problem), notes))
-                    if guess:
-                        listed = named(roster.name(row), roster.person(row))
-                        self.guesses.append(f"{who(one)} as {listed}, because {guess}")
                     if self.rows.known.get(one.student, [])[1:]:
                         notes.append(f"{who(one)} has several rows in the list; only row {row + 1} is filled in")
         self._returned.save()
         return entries, notes
+
+    def _doubt(self, result: Result, row: int, guess: str, is_pass_fail: bool) -> GradingWarning | None:
+        """Return why a person must decide before a mark can go into a row, or None."""
+        start = f"The mark of {who(result)} was not entered, because"
+        if guess and result.student not in self._accepted:
+            listed = named(self.roster.name(row), self.roster.person(row))
+            return about(result, Cause.GUESSED_ROW, f"{start} it is only a guess that they are {listed}: {guess}.")
+        if is_pass_fail and 0 < result.score < result.max_score:
+            text = (
+                f"{start} the column has only pass or fail, and {result.points} of {result.max_score:g} could count "
+                "as a pass. Enter that grade in the learning system."
+            )
+            return about(result, Cause.PASS_FAIL, text)
+        return None
 
     def data(self) -> bytes:
         """Return the file for upload."""
@@ -246,27 +267,14 @@ def _of_one_exercise(
     return right
 
 
-def _is_settled(result: Result) -> bool:
-    return result.verdict not in ("error", UNDECIDED) and not result.doubt
-
-
-def _problem(roster: Roster, row: int | None, result: Result) -> str:
-    """Return why a result cannot be entered in its row, or ""."""
-    sheet, layout = roster.sheet, roster.layout
-    problem = ""
-    if row is None:
-        problem = "is not in the list"
-    elif result.verdict == "error":
-        problem = "was not graded because the grader failed; the cell is unchanged"
-    elif result.verdict == UNDECIDED:
-        problem = "needs a decision; the cell is unchanged"
-    elif result.doubt:
-        problem = "has a doubtful login; the cell is unchanged"
-    elif roster.is_locked(row):
-        problem = "has a locked grade"
-    elif layout.maximum is not None and not points(sheet.value(row, layout.maximum)):
-        problem = f"has {sheet.value(row, layout.maximum)!r} as maximum, which is not a number of points"
-    return problem
+def _problem(roster: Roster, row: int) -> str:
+    """Return why the learning system takes no grade in a row, or ""."""
+    maximum = roster.sheet.value(row, roster.layout.maximum)
+    if roster.is_locked(row):
+        return "has a locked grade"
+    if roster.layout.maximum is not None and not points(maximum):
+        return f"has {maximum!r} as maximum, which is not a number of points"
+    return ""
 
 
 def _number(grade: float, like: str) -> str:

@@ -33,6 +33,7 @@ _COLUMNS: dict[str, Callable[[Result], str]] = {
     "max_score": lambda one: f"{one.max_score:g}",
     "message": lambda one: one.message,
     "submission": lambda one: one.submission,
+    "withheld": lambda one: one.withheld or "",
 }
 #: A file without these columns is no table of grades.
 _ESSENTIAL = {"student_id", "score"}

@@ -25,6 +25,8 @@ from k8slab.classroom.grader.record.values import Published
 from k8slab.classroom.grader.run.graded_batch import Details, Files
 
 PAGE = "feedback.html"
+#: Some assignments, each with some of its learners.
+Chosen = Sequence[tuple[Standings, Sequence[Standing]]]
 
 
 class Plan(NamedTuple):
@@ -129,17 +131,34 @@ def results_of(one: Standing) -> list[Result]:
         result.origin = msgspec.structs.replace(result.origin, name=one.name)
     for result in results if one.state == states.UNGRADED else ():
         result.verdict, result.message = UNDECIDED, states.WHY_UNGRADED
+    for result in results:
+        result.withheld = one.why_withheld
     return results
 
 
-def export(book: Gradebook, chosen: Sequence[tuple[Standings, Sequence[Standing]]], folder: Path) -> None:
-    """Write the grades and the feedback of some assignments and learners, as ``k8slab grade`` writes them."""
+def with_reasons(marks: Iterable[Result], chosen: Chosen) -> list[Result]:
+    """Return the marks of a batch, each with the reasons for which the gradebook withholds it."""
+    reasons = {}
+    for standings, everyone in chosen:
+        for one in everyone:
+            for subject in standings.definition.subjects if one.is_withheld else ():
+                reasons[subject, one.learner] = one.why_withheld
+    return [replace(one, withheld=reasons.get((one.exercise, one.student or one.learner), "")) for one in marks]
+
+
+def export(book: Gradebook, chosen: Chosen, folder: Path) -> None:
+    """Write the grades and the feedback of some assignments and learners, as ``k8slab grade`` writes them.
+
+    A withheld mark gets no feedback page, so that the folder can be sent to the learners as it is.
+    """
     (folder / "feedback").mkdir(parents=True, exist_ok=True)
     results: list[Result] = []
     for standings, everyone in chosen:
         for one in (one for one in everyone if one.result):
-            page, _ = feedback_of(book, standings, one, folder / "feedback")
             results += results_of(one)
+            if one.is_withheld:
+                continue
+            page, _ = feedback_of(book, standings, one, folder / "feedback")
             results[-1].feedback = f"feedback/{results[-1].learner}.html"
             storage.write(folder / results[-1].feedback, page, sync=False)
     write_all(results, folder)

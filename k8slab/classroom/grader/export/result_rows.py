@@ -35,13 +35,10 @@ class _Submitter(NamedTuple):
 
 
 class ResultRows:
-    """The rows of a list. ``known`` has those of the gradebook's ``people``, by learner.
+    """The rows of a list. ``known`` has those of the gradebook's ``people``, by learner."""
 
-    A name alone finds a row only if ``by_name``, as it has always done for `k8slab return`.
-    """
-
-    def __init__(self, roster: Roster, people: People, *, by_name: bool = False) -> None:
-        self._roster, self._people, self._by_name = roster, people, by_name
+    def __init__(self, roster: Roster, people: People) -> None:
+        self._roster, self._people = roster, people
         self.known: dict[str, list[int]] = {}
         for row, learner in Registry(people).known_rows(roster).items():
             self.known.setdefault(learner, []).append(row)
@@ -117,5 +114,5 @@ class ResultRows:
         others |= {one.other.id for one in asked if not one.is_joined and one.is_applied != (one.learner == student)}
         excluded = {row for row in roster.rows if as_id(roster.person(row)) in others} if others else set()
         excluded |= {row for other in others for row in self.known.get(other, ())}
-        names = [student, origin.name] if self._by_name and not origin.key else []
+        names = [student, origin.name] if not origin.key else []
         return Query(identifiers, origin.name, names, excluded.union(taken))

@@ -18,41 +18,37 @@ from k8slab.classroom.grader.export.fill_export import Filled, ListedMark, give_
 from k8slab.classroom.grader.export.formats import FORMATS
 from k8slab.classroom.grader.export.return_replays import with_replays
 from k8slab.classroom.grader.export.returned_marks import ReturnedMarks
-from k8slab.classroom.grader.intake.proposal_texts import guess_warnings
 from k8slab.classroom.grader.intake.systems import SYSTEMS, nbgrader
-from k8slab.classroom.grader.model.result import UNDECIDED, Result, lab_file, who
+from k8slab.classroom.grader.model.result import Result, lab_file, who
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning, about
-from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.errors import K8sLabError
 
 _HUB_VERSION = re.compile(r" UTC\+v\d+/")
 
 
 def return_all(
+    everything: Sequence[Result],
     grades: Path,
     exports: Sequence[Path],
     out: Path,
     column: str,
     formats: Sequence[str],
-    doubtful: bool = False,
     returned: Callable[[Path], ReturnedMarks] = lambda _: ReturnedMarks(),
     chosen: Mapping[Path, str] | None = None,
+    accepted: Collection[str] = (),
 ) -> Iterator[str | GradingWarning]:
-    """Write the files for the exported marks in ``grades`` to ``out``. Yield a line per file, and the warnings.
+    """Write the files for the marks that are not withheld to ``out``. Yield a line per file, and the warnings.
 
-    Results whose login is in doubt are held back, unless ``doubtful`` is true. ``returned`` gives what is known about
-    the grades in an export, and ``chosen`` has its column unless ``column`` names one. Raises K8sLabError for an
+    ``grades`` is the folder with their feedback. ``returned`` gives what is known about the grades in an export, and
+    ``chosen`` has its column unless ``column`` names one. ``accepted`` is as in `Export`. Raises K8sLabError for an
     export that cannot be filled, or that would be overwritten.
     """
-    everything = read_all(grades)
-    for result in everything if doubtful else ():
-        result.doubt = ""
     results = [one for one in everything if not one.part_of]
     for path in exports:
         if path.resolve().parent == out.resolve():
             raise K8sLabError(f"{path} is in {out}: choose another folder with --out, so that it is not overwritten")
     columns = {path: column or (chosen or {}).get(path, "") for path in exports}
-    filled = [(path, give_back(results, path, columns[path], returned(path))) for path in exports]
+    filled = [(path, give_back(results, path, columns[path], returned(path), accepted)) for path in exports]
     for path, one in filled:
         one.notes.extend([f"entered under {columns[path]!r}"] if columns[path] and not column else [])
     yield from write_returned(everything, filled, grades, out, formats)
@@ -66,23 +62,19 @@ def write_returned(
     formats: Sequence[str] = (),
 ) -> Iterator[str | GradingWarning]:
     """Write filled-in exports, and the feedback in ``grades``, to ``out``. Yield what `return_all` yields."""
-    results = [one for one in everything if not one.part_of]
     out.mkdir(parents=True, exist_ok=True)
     for path, one in filled:
         storage.write(out / path.name, one.data)
         yield f"wrote {out / path.name} with {one.entered} grades"
         yield from (GradingWarning(Cause.NOT_RETURNED, note, file=path.name) for note in one.notes)
-        yield from guess_warnings(one.guesses)
+        yield from one.withheld
         yield from (_kept(entry, one.system) for entry in one.entries if entry.is_open)
     contradicted = [entry.result for _, one in filled for entry in one.entries if entry.is_contradicted]
     if learners := {who(one): one.student for one in contradicted}:
         text = f"left out the feedback of {', '.join(learners)}, because it would contradict the grades that were kept."
         yield GradingWarning(Cause.HELD_KEPT, text, tuple(learners.values()))
     sakai = next((out / path.name for path, one in filled if one.system == "Sakai"), None)
-    settled = [one for one in everything if not one.doubt and one.verdict != UNDECIDED]
-    yield from _held(
-        Cause.HELD_UNDECIDED, "each needs a decision", [one for one in results if one.verdict == UNDECIDED]
-    )
+    settled = [one for one in everything if not one.withheld]
     is_hub = any(_HUB_VERSION.search(one.origin.place) for one in everything)
     yield from (lines := list(_feedback(settled, contradicted, grades, out, sakai, is_hub)))
     if settled and not (lines or filled or formats):
@@ -90,7 +82,6 @@ def write_returned(
         yield GradingWarning(Cause.NO_SYSTEM, text)
     for name in formats:
         yield f"wrote {FORMATS[name]([one for one in settled if not one.parts], out)}"
-    yield from _held(Cause.HELD_DOUBT, "their logins are in doubt", [one for one in results if one.doubt])
 
 
 def _kept(entry: ListedMark, system: str) -> GradingWarning:
@@ -100,12 +91,6 @@ def _kept(entry: ListedMark, system: str) -> GradingWarning:
     outcome = f"the grade {entry.grade} was entered" if entry.is_entered else f"k8slab's grade is {entry.grade}"
     text = f"kept {' and '.join(cells)} that {who(entry.result)} has in {system}; {outcome}."
     return about(entry.result, Cause.KEPT_GRADE, text)
-
-
-def _held(kind: Cause, reason: str, results: Sequence[Result]) -> Iterator[GradingWarning]:
-    if learners := {who(one): one.student for one in results}:
-        text = f"held back the grade and feedback of {', '.join(learners)}, because {reason}."
-        yield GradingWarning(kind, text, tuple(learners.values()))
 
 
 def _feedback(

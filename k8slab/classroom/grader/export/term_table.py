@@ -24,9 +24,15 @@ from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.attention import accepted_names
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
-from k8slab.classroom.grader.record.people import SAME_NAME, merged_ids, possible_duplicates, read_people
+from k8slab.classroom.grader.record.people import (
+    SAME_NAME,
+    merged_ids,
+    possible_duplicates,
+    read_people,
+    read_proposals,
+)
 from k8slab.classroom.grader.record.standings import Standing, Standings
-from k8slab.classroom.grader.record.tables import NEWEST_BATCH, manual_rows, row_changes
+from k8slab.classroom.grader.record.tables import NEWEST_BATCH, login_answers, manual_rows, row_changes
 from k8slab.classroom.grader.record.values import Definition
 from k8slab.engine.cluster.build import version
 
@@ -201,7 +207,9 @@ def _column(
     merged = [
         pair for pair in sorted(merged_ids(book).items()) if book.all(values.VERSION, definition.subjects, pair[0])
     ]
-    facts = version(), time.tzname, definition, table, learners, merged
+    # A guess or an answer about one learner can withhold the marks of their whole group.
+    doubts = read_proposals(book), list(login_answers(book).items())
+    facts = version(), time.tzname, definition, table, learners, merged, doubts
     inputs = hashlib.sha256(msgspec.json.encode(facts)).hexdigest()
     note = f"column {definition.assignment.name}"
     cached = _read_cache(book, note, inputs)

@@ -26,7 +26,6 @@ from k8slab.classroom.grader.intake.identities import Identities
 from k8slab.classroom.grader.intake.instructions import ClassRules
 from k8slab.classroom.grader.intake.late_versions import prefer_punctual
 from k8slab.classroom.grader.intake.people import Mention, Proposal
-from k8slab.classroom.grader.intake.proposal_texts import proposal_warnings
 from k8slab.classroom.grader.intake.reading import Expected
 from k8slab.classroom.grader.intake.repositories import endings
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED
@@ -127,9 +126,8 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     warnings += [*identification.warnings, *_unknown_assignments(learners, exercises, rules)]
     found = _submissions(hand_ins, decisions, rules, into)
     present = {one.id for one in hand_ins}
-    names = {as_id(one.id): one.name for one in learners.learners} | {student_id(one): one.name for one in hand_ins}
-    proposals = [one for one in identification.proposals(enrolment.proposals) if one.learner in names]
-    warnings += proposal_warnings(proposals, names)
+    known = {as_id(one.id) for one in learners.learners} | set(map(student_id, hand_ins))
+    proposals = [one for one in identification.proposals(enrolment.proposals) if one.learner in known]
     batch = Batch(
         raw=hand_ins,
         submissions=found,

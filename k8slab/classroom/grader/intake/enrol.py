@@ -106,10 +106,6 @@ def enrol(
     for matches in groups.values():
         for match in matches if every_attempt else [_newest(matches, hand_ins.left_out, warnings)]:
             made += matcher.for_group(match, matches)
-    if matcher.endings:
-        guesses = ", ".join(f"{repository} as {student}" for repository, student in matcher.endings)
-        text = f"Found in the roster by the end of a repository's name: {guesses}"
-        warnings.append(GradingWarning(Cause.OWNER, text, tuple(student for _, student in matcher.endings)))
     if learners.rosters and unknown:
         warnings.append(GradingWarning(Cause.ROSTER, f"Not in the roster: {', '.join(unknown)}", (*unknown.values(),)))
     hand_ins[:] = sorted(made, key=lambda one: (one.id.casefold(), one.source, one.attempt))
@@ -143,7 +139,6 @@ class _Enrolling:
             learners.add_identifiers(learner, [typed(IdKind.RECORDED, login) for login in confirmed])
             for other in (*people.others.get(as_id(learner.id), ()), *rejected.get(same_id(learner.id), ())):
                 self._others[same_id(other)].add(learner)
-        self.endings: list[tuple[str, str]] = []
         self.proposals: list[Proposal] = []
         self.bad_cells: dict[GradingWarning, None] = {}
         self._groups: dict[tuple[Roster, Scope], dict[str, list[Learner]]] = {}
@@ -223,11 +218,13 @@ class _Enrolling:
         return _Match(one, match.owner, roster, scope, is_direct=True)
 
     def _by_ending(self, one: RawSubmission, scope: Scope) -> _Match | None:
-        """Return the learner whose ID ends the name of a repository."""
+        """Return the learner whose ID ends the name of a repository. That is a guess."""
         learner = self._learners.find(*endings(one.repository)) if one.repository else None
         if learner is None or learner in self._others.get(same_id(one.id), ()):
             return None
-        self.endings.append((one.repository, learner.id))
+        reason = f"the name of the repository {one.repository} ends like the learner's ID"
+        self.proposals.append(Proposal(as_id(learner.id), submitter_of(one), reason))
+        one = one._replace(own_id=one.own_id or student_id(one))
         return _Match(one, learner, learner.rows[0].roster, scope, is_direct=True)
 
     def match_identified(

@@ -53,6 +53,7 @@ class Result(msgspec.Struct, kw_only=True):
     ``login`` is the one that the notebook was solved with: empty if it is unknown, and None if the exercise has no
     variants. ``doubt`` says why the score may be too low (``run/login_doubts.py``). ``part_of`` names the assignment
     whose total includes this result, and a total lists the ``learner`` of its results in ``parts``.
+    An exported mark has ``withheld``: why it waits for a person, or "" if it does not.
 
     If files were graded instead of a notebook, ``files`` has their names, and each failed test has ``places`` in them.
     ``supplied`` says what the grader created for them. With the verdict `UNDECIDED`, ``score`` has no meaning, and
@@ -66,6 +67,7 @@ class Result(msgspec.Struct, kw_only=True):
     origin: Origin = Origin()
     login: str | None = None
     doubt: str = ""
+    withheld: str | None = None
     part_of: str = ""
     parts: list[str] = []
     submission: str = ""

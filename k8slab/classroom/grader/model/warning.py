@@ -46,6 +46,8 @@ class Cause(StrEnum):
     LOST_WORK = "lost-work"
     MISSING_PART = "missing-part"
     UNKNOWN_TIME = "unknown-time"
+    LATE = "late"
+    CHECK_ERROR = "check-error"
     MANUAL_POINTS = "manual-points"
     CAPPED = "capped"
     UNKNOWN_LEARNER = "unknown-learner"
@@ -60,8 +62,8 @@ class Cause(StrEnum):
     NOT_RETURNED = "not-returned"
     KEPT_GRADE = "kept-grade"
     HELD_KEPT = "held-kept"
-    HELD_UNDECIDED = "held-undecided"
-    HELD_DOUBT = "held-doubt"
+    GUESSED_ROW = "guessed-row"
+    PASS_FAIL = "pass-fail"
     GROUP_FEEDBACK = "group-feedback"
     NO_SYSTEM = "no-system"
     UNSENT = "unsent"
@@ -70,7 +72,7 @@ class Cause(StrEnum):
 
 #: The advice for someone who uses the commands. The pages have theirs in `classroom/gradebook/advice.py`.
 COMMAND_ADVICE = {
-    Cause.PROPOSAL: "{text} You can confirm or reject each in identities.csv.",
+    Cause.PROPOSAL: "{text} To settle it, write yes or no in identities.csv.",
     Cause.CLASS_FOLDER: "{text} If it is one learner's, give the pattern of the names with --names.",
     Cause.CANVAS_USER: "{text} If they are from several learners, give the pattern of their names with --names.",
     Cause.LEARNER_FOLDER: "{text}, grade that folder, or give the pattern of their names with --names.",
@@ -86,9 +88,11 @@ COMMAND_ADVICE = {
     Cause.UNKNOWN_EXERCISE: "{text} Regrade with --exercise NAME.",
     Cause.YAML_BESIDE: "{text} To grade the YAML files beside it instead, add their path to decisions.csv.",
     Cause.LOGIN_DOUBT: "{text} Settle it in identities.csv, then run `k8slab regrade`.",
-    Cause.UNLISTED_LOGIN: "{text} You can confirm or reject them in identities.csv.",
+    Cause.UNLISTED_LOGIN: "{text} To settle it, write yes or no in identities.csv.",
     Cause.NO_LOGIN: "{text} If a learner had another login, add it to identities.csv.",
-    Cause.UNKNOWN_TIME: "{text} For Moodle, give the grading worksheet with --roster; otherwise use by-hand.csv.",
+    Cause.UNKNOWN_TIME: "{text} For Moodle, grade with the current worksheet as --roster; otherwise use by-hand.csv.",
+    Cause.LATE: "{text} To deduct the penalty, add a row to by-hand.csv.",
+    Cause.CHECK_ERROR: "{text} To give the check's points yourself, add a row to by-hand.csv.",
     Cause.CAPPED: "{text} (--unlimited-points allows it)",
     Cause.UNKNOWN_LEARNER: "{text}; copy the ID from grades.csv",
     Cause.COLUMN: "{text} with --column",

@@ -86,6 +86,7 @@ def _import(book: Gradebook, batch: Path, results: list[Result]) -> None:
 
 def _without_manual_points(final: Result) -> Result:
     result = final.copy()
+    result.withheld = None
     result.max_score -= sum(test["max_score"] for test in result.tests if test.get("is_criterion"))
     result.tests = [test for test in result.tests if not test.get("is_criterion")]
     if final.verdict == UNDECIDED and len(final.tests) > len(result.tests) > 0 and not final.alternatives:

@@ -13,6 +13,7 @@ from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.result import Result, who
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 
+_NOT_DEDUCTED = N_("Submitted late. The exact time is not known, so no points were deducted.")
 _PENALTY = re.compile(r"\d+ days? late: ")
 _NOTES = re.compile(rf"Submitted late\. |Your deadline was extended |{_PENALTY.pattern}")
 
@@ -24,7 +25,7 @@ def charge(result: Result, late: Rule | None) -> None:
         return
     if not origin.when:
         if origin.late:
-            result.flags.append(N_("Submitted late. The exact time is not known, so no points were deducted."))
+            result.flags.append(_NOT_DEDUCTED)
         return
     own = late.with_terms(origin.terms)
     if own.is_later_than(late):
@@ -39,6 +40,12 @@ def charge(result: Result, late: Rule | None) -> None:
         result.score = round(result.score - result.penalty, 2)
         if result.penalty:
             result.flags.append(penalty_note(days, result.penalty))
+
+
+def note_manual_penalty(result: Result) -> None:
+    """Correct the note on late work whose time is unknown, after a person has deducted points."""
+    note = N_("Submitted late. Your instructor set the penalty.")
+    result.flags = [note if flag == _NOT_DEDUCTED else flag for flag in result.flags]
 
 
 def penalty_note(days: int, points: float) -> str:
@@ -64,8 +71,8 @@ def refund(result: Result) -> None:
 
 
 def unknown_times(results: Iterable[Result]) -> list[GradingWarning]:
-    """Return a warning about the results whose deadline could not be applied."""
-    untimed = (one for one in results if not one.origin.when and one.origin.late is not False and one.submission)
+    """Return a warning about the work that the instructor has collected by hand, which has no submission time."""
+    untimed = (one for one in results if one.submission and not (one.origin.when or one.origin.system))
     unknown = {who(one): one.student for one in untimed if not one.origin.terms.is_waived}
     text = f"No late penalty was applied to {', '.join(unknown)}: the submission time is unknown."
     return [GradingWarning(Cause.UNKNOWN_TIME, text, tuple(unknown.values()))] if unknown else []

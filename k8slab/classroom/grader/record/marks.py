@@ -18,7 +18,7 @@ from k8slab.classroom.grader.record.assignment_total import total_of
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import outline_of, read_definitions
 from k8slab.classroom.grader.record.instructions import read_instructions
-from k8slab.classroom.grader.record.lateness import charge, refund
+from k8slab.classroom.grader.record.lateness import charge, note_manual_penalty, refund
 from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
 from k8slab.classroom.grader.record.values import Definition, ManualPoints
 from k8slab.classroom.grader.run.graded_batch import StoredResult
@@ -106,6 +106,8 @@ def mark_of(
     mark.tests += [one.without_points() | {"is_criterion": True} for one in criteria]
     mark.max_score += sum(one.points for one in criteria)
     by_hand.apply(mark, partial(charge, mark, late))
+    if any(not row.check and (row.points or 0) < 0 for row in by_hand.rows_for(mark)):
+        note_manual_penalty(mark)
     if mark.doubt and _is_doubt_moot(mark, stored, rules, by_hand):
         mark.doubt = ""
     unmarked = [test["title"] for test in mark.tests if test.get("is_criterion") and not test.get("by_hand")]

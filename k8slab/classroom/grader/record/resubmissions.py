@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
@@ -21,8 +21,11 @@ def _is_same_work(first: StoredResult, second: StoredResult) -> bool:
     return (one.submission_sha256, one.origin.place) == (other.submission_sha256, other.origin.place)
 
 
-def newest(found: Sequence[StoredResult], stored: StoredResult | None) -> StoredResult:
-    """Return a learner's newest result with their earlier ones, given a run's results in the order of the downloads."""
+def newest(found: Sequence[StoredResult], stored: StoredResult | None, graded: Collection[str]) -> StoredResult:
+    """Return a learner's newest result with their earlier ones, given a run's results in the order of the downloads.
+
+    ``graded`` has the digests of all the work in that run.
+    """
     current = max(reversed(found), key=_timestamp)
     if stored and stored.time and not current.time and _is_same_work(current, stored):
         # A later worksheet has no time for work that the learner has withdrawn, which must not end its penalty.
@@ -38,7 +41,12 @@ def newest(found: Sequence[StoredResult], stored: StoredResult | None) -> Stored
         origin = replace(one.result.origin, terms=current.result.origin.terms)
         earlier[_timestamp(one)] = replace(again, result=replace(again.result, origin=origin), earlier=[])
     if stored and current.time and current.time == stored.time and current.result.origin.system == "Moodle":
-        is_new = current.result.submission_sha256 != stored.result.submission_sha256
+        before_digest = stored.result.submission_sha256
+        # Work that now counts only for others, as after a change of groups, has not been replaced.
+        has_moved = (
+            bool(current.result.origin.terms.group) and before_digest in graded and before_digest not in regraded
+        )
+        is_new = current.result.submission_sha256 != before_digest and not has_moved
         current.has_old_time = stored.has_old_time or (is_new and current.decided == stored.decided)
     # If the time is outdated, it belongs to the version before this one.
     end = _timestamp(current) + current.has_old_time if current.time else math.inf

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from k8slab.classroom.grader.intake.proposal_texts import proposal_warnings
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record.assignment_total import incomplete
@@ -15,6 +14,8 @@ from k8slab.classroom.grader.record.standings import Standing, Standings
 
 #: The kinds of warnings about a zero, which manual points end.
 _ON_A_ZERO = Cause.WRONG_EXERCISE, Cause.YAML_BESIDE
+#: The kinds of stored warnings that **Needs attention** shows for each learner, until a person settles them.
+_CONCERNS = Cause.PROPOSAL, Cause.UNLISTED_LOGIN
 #: k8slab 1.2 stored warnings as text. These starts mark those that are computed from the marks now.
 _COMPUTED = "No late penalty was applied", "by-hand.", PLACE
 #: The end of such a text, or of a paragraph in the class report of 1.2, that advises an option or a table.
@@ -25,8 +26,9 @@ _ADVICE = re.compile(
 
 
 def still_true(warnings: Iterable[GradingWarning], marks: Iterable[Result]) -> list[GradingWarning]:
-    """Return the warnings of a run, without those about a zero that is no longer one."""
+    """Return the warnings of a run, without those about a zero that is no longer one, or that are concerns."""
     zeros = {one.student for one in marks if not one.score and not one.parts}
+    warnings = (one for one in warnings if one.kind not in _CONCERNS)
     return [one for one in warnings if one.kind not in _ON_A_ZERO or zeros.issuperset(one.learners)]
 
 
@@ -34,17 +36,11 @@ def warnings_of(standings: Standings, everyone: Sequence[Standing]) -> list[Grad
     """Return the warnings about an assignment, given the standing of all its learners."""
     runs = standings.runs.values()
     marks = [part.result for one in everyone for part in one.parts if part.result]
-    found = still_true((one for run in runs for one in run.warnings if one.kind != Cause.PROPOSAL), marks)
-    found += proposal_warnings(standings.proposals, standings.names)
+    found = still_true((one for run in runs for one in run.warnings), marks)
     texts = (text for run in runs for text in run.texts if not text.startswith(_COMPUTED))
     found += [GradingWarning(Cause.OTHER, without_advice(text)) for text in texts]
     found += incomplete(one.result for one in everyone if one.result)
     if standings.late:
-        if stale := dict.fromkeys(key.learner for key, one in standings.results.items() if one.has_old_time):
-            text = (
-                f"The work of {', '.join(stale)} seems newer than the worksheet. Add the current one, and grade again."
-            )
-            found.append(GradingWarning(Cause.ROSTER, text, tuple(stale)))
         found += unknown_times(one.result for one in standings.results.values())
     return list({one.text: one for one in found}.values())
 

@@ -25,6 +25,7 @@ from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
 from k8slab.classroom.grader.record.people import merged_ids, read_proposals
 from k8slab.classroom.grader.record.values import Definition, Published, Version
 from k8slab.classroom.grader.run.graded_batch import StoredResult
+from k8slab.course.exercises.learner_values import identity
 
 #: The states of a learner's work. The marks of ungraded and undecided work are withheld.
 MISSING, UNGRADED, WAITING, UNPUBLISHED, PUBLISHED = "missing", "not graded", "undecided", "unpublished", "published"
@@ -84,6 +85,13 @@ class Standing:
         return self.state in (UNGRADED, WAITING)
 
     @property
+    def why_withheld(self) -> str:
+        """The reasons for which the mark cannot be published yet, or ""."""
+        if self.state == UNGRADED:
+            return WHY_UNGRADED
+        return ". ".join(one.warning.text.rstrip(".") for one in self.concerns) if self.state == WAITING else ""
+
+    @property
     def can_be_accepted(self) -> bool:
         """Whether there are concerns, and the mark could stand in spite of them all."""
         return bool(self.concerns) and all(one.id for one in self.concerns)
@@ -136,7 +144,9 @@ class Standings:
         self._is_whole_batch = set(book.note(tables.NEWEST_BATCH).split("/")) <= {*exercises}
         self.withdrawn = book.learners(values.WITHDRAWN)
         self.excused = read_excused(book, definition.subjects)
-        self._accepted = {key.learner: ids for key, ids in book.all(values.ACCEPTED, [self.assignment.name]).items()}
+        self._accepted: dict[str, set[str]] = defaultdict(set)
+        for key, ids in book.all(values.ACCEPTED, definition.subjects).items():
+            self._accepted[key.learner].update(ids)
 
         #: The groups that were set on the assignment's page. Their members share versions and extensions.
         self.page_groups = self.instructions.groups[exercises[0]]
@@ -254,13 +264,51 @@ class Standings:
         )
 
     def _concerns(self, one: Standing, by_hand: ByHand) -> Iterator[Concern]:
+        if one.result:
+            yield from self._unconfirmed_matches(one.result, one.learner)
         for part in one.parts:
             if part.result:
                 yield from attention.unsettled(part.result, part.stored, by_hand.rows_for(part.result))
+            if part.result and part.stored:
+                yield from attention.unknown_penalty(part.result, part.stored, part.late, by_hand.rows)
+                if part.stored.is_login_unlisted or one.learner in self._warned_of_login[part.exercise]:
+                    yield from attention.unlisted_login(part.result, self._login_answer(one.learner, part.result))
         for row in (row for row in by_hand.rows if row.points is not None):
             key = Key(row.assignment, one.learner, row.check)
             if before := self._verdict_at_entry(one, row, key):
                 yield from attention.changed_verdict(row, self._title(key), before, self.verdict(one, key))
+
+    def _unconfirmed_matches(self, mark: Result, learner: str) -> Iterator[Concern]:
+        for member in self.team(learner) if self._guesses else ():
+            for guess in self._guesses.get(member, ()):
+                results = [self.results[key] for name in self.outlines if (key := Key(name, member)) in self.results]
+                yield from attention.unconfirmed_match(mark, guess, results)
+
+    @cached_property
+    def _guesses(self) -> dict[str, list[Proposal]]:
+        found = defaultdict(list)
+        for one in self.proposals:
+            found[one.learner].append(one)
+        return found
+
+    @cached_property
+    def _warned_of_login(self) -> dict[str, set[str]]:
+        """The learners with an unlisted login by exercise, for the runs that stored this fact as a warning."""
+        found: dict[str, set[str]] = defaultdict(set)
+        for key, run in self.runs.items():
+            for warning in run.warnings:
+                if warning.kind == Cause.UNLISTED_LOGIN:
+                    found[key.subject].update(warning.learners)
+        return found
+
+    @cached_property
+    def _login_answers(self) -> dict[tuple[str, str], bool | None]:
+        return tables.login_answers(self._book)
+
+    def _login_answer(self, learner: str, mark: Result) -> bool | None:
+        """Return what ``identities.csv`` says about the login of a mark, for its learner or a teammate."""
+        keys = ((same_id(member), identity(mark.login or "")) for member in self.team(learner))
+        return next((self._login_answers[key] for key in keys if key in self._login_answers), None)
 
     def _verdict_at_entry(self, one: Standing, row: ManualRow, key: Key) -> str:
         """Return the verdict for which manual points were given, or "" if no result is newer than they are."""
@@ -309,8 +357,6 @@ class Standings:
         for part in one.parts:
             if part.has_later_version:
                 yield f"A newer version of {part.exercise} is too late for any points. An extension can make it count"
-            if part.late and part.stored and part.stored.has_old_time:
-                yield "The work seems to have changed, but its time has not. Add the current worksheet, and grade again"
         if one.published and not one.published.digest:
             yield "The published mark is from another computer. A mark from here replaces it and its manual points"
         if one.learner in self._only_in_table:
@@ -362,7 +408,8 @@ def _state(one: Standing, has_unread_work: bool) -> str:
     if result is None:
         return UNGRADED if has_unread_work else MISSING
     is_current = published and published.digest == one.digest and published.is_for(one.versions)
-    # A learner who has a mark already keeps it, even if it needs attention.
-    if one.concerns and not (is_current and one.can_be_accepted):
+    # A learner who has the same mark already keeps it, unless a concern says otherwise.
+    may_keep = one.can_be_accepted and not any(each.warning.kind in attention.HOLD_PUBLISHED for each in one.concerns)
+    if one.concerns and not (is_current and may_keep):
         return WAITING
     return PUBLISHED if is_current else UNPUBLISHED

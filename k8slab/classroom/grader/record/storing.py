@@ -42,15 +42,16 @@ def store(
     _store_learners(book, batch, [one.result for one in old.values()], [one.result for one in results], replaced)
     put_proposals(book, batch.proposals)
     several = _order_by_preference(book, [found for found in new.values() if found[1:]], batch, source)
+    graded = {one.result.submission_sha256 for one in results}
     for key, found in new.items():
-        book.put(values.RESULT, key, resubmissions.newest(found if source == values.PAGE else found[-1:], old.get(key)))
+        counted = found if source == values.PAGE else found[-1:]
+        book.put(values.RESULT, key, resubmissions.newest(counted, old.get(key), graded))
     if any(one.rank for mentions in batch.mentions for one in mentions):
         merging.merge_empty_rows(book)
     if logins := book.get(values.TABLE, Key(item=table_files.LOGINS)):
         proposals.answer_from_table(book, logins.answers)
     files = Files()
     # Work that has only changed its owner is not lost.
-    graded = {one.result.submission_sha256 for one in results}
     gone = [
         key for key in replaced if key in old and key not in new and old[key].result.submission_sha256 not in graded
     ]

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 
 from k8slab.base import storage
+from k8slab.classroom.grader.intake.identities import ANSWERS
 from k8slab.classroom.grader.intake.repository_ids import named_in, other_ids
 from k8slab.classroom.grader.lms.roster import read_sheets, sheets_in
 from k8slab.classroom.grader.lms.sheet import Sheet
@@ -61,6 +62,12 @@ def imported(book: Gradebook, name: str) -> Sheet | None:
     """Return a table as it was imported."""
     table = book.get(values.TABLE, Key(item=name))
     return sheets_in(book.file(table.file), name)[0] if table and table.file else None
+
+
+def login_answers(book: Gradebook) -> dict[tuple[str, str], bool | None]:
+    """Return whether ``identities.csv`` accepts a login, by `same_id` of the learner and `identity` of the login."""
+    table = book.get(values.TABLE, Key(item=table_files.LOGINS)) or Table("")
+    return {(learner, login): ANSWERS[word.casefold()] for learner, login, word in table.answers}
 
 
 def imported_points(book: Gradebook) -> list[ManualRow]:

@@ -83,6 +83,7 @@ def grade_batch(
         details = take_details(result, one, raw, handouts.get(result.exercise), settings, files)
         stored.append(_stored(result, files.add(msgspec.json.encode(details)), raw, batch, order, rules))
         stored[-1].scores_with_login = doubts.scores_with_login.get(one.learner, {}) if result.doubt else {}
+        stored[-1].is_login_unlisted = one.learner in doubts.unlisted
         if not result.score:
             others = with_manifests(raw.files, result.files)
             beside = [clean(file.name) for file in raw.files if is_yaml(file.name) and _has_both(raw, result, rules)]
@@ -142,6 +143,7 @@ def _stored(
     stored.own_id = raw.own_id if raw.own_id != result.student else ""
     stored.matched_name, stored.is_draft = clean(raw.matched_name), raw.is_draft
     stored.is_unlisted = raw.is_unlisted
+    stored.is_exercise_assumed = not order.exercise and (raw.is_assumed or result.verdict == WRONG_EXERCISE)
     stored.decided = rules.instructions.decided(result.exercise, result.student, result.login is not None)
     if raw.attempt > 1 or (raw.id, raw.exercise) in batch.too_late:
         stored.cutoff = cutoff_text(rules.own_deadline(result.exercise, result.student, result.origin.terms))

@@ -41,6 +41,8 @@ class StoredResult(Struct, omit_defaults=True):
     ``has_old_time`` means that the work has changed while its submission time has not. ``unread`` has the files
     that may be the work of a learner who got no points. ``scores_with_login`` has the checks' scores with a login that
     is in doubt. ``own_id``, ``matched_name``, ``is_draft`` and ``is_unlisted`` are as in `RawSubmission`.
+    ``is_login_unlisted`` means that no list gives the notebook's login to the learner, and ``is_exercise_assumed`` that
+    k8slab has inferred which exercise they had to submit.
     """
 
     result: Result
@@ -58,6 +60,8 @@ class StoredResult(Struct, omit_defaults=True):
     matched_name: str = ""
     is_draft: bool = False
     is_unlisted: bool = False
+    is_login_unlisted: bool = False
+    is_exercise_assumed: bool = False
     unread: list[str] = []
     scores_with_login: dict[str, float] = {}
 

@@ -1,6 +1,7 @@
 """Doubts about whose values a notebook was solved with.
 
-A roster rarely has every login of a learner, so the login in a notebook counts unless another learner claims it.
+A roster rarely has every login of a learner, so a notebook is graded with its login unless another learner claims it.
+The mark then waits until a person confirms that login.
 """
 
 from __future__ import annotations
@@ -29,9 +30,10 @@ class LoginDoubts:
         self.questions: dict[tuple[str, str], LoginRow] = {}
         self.scores_with_login: dict[str, dict[str, float]] = {}
         """The checks' scores with each refused login, by ``learner``."""
+        self.unlisted: set[str] = set()
+        """The ``learner`` of each result that was graded with a login that nobody else claims, and no list has."""
         self._claims: dict[str, str] = {}
-        # Both have learners' IDs by the text that lists them.
-        self._accepted: dict[str, str] = {}
+        # The learners' IDs, by the text that lists them.
         self._nameless: dict[str, str] = {}
         self._warnings: list[GradingWarning] = []
 
@@ -66,8 +68,8 @@ class LoginDoubts:
                 self._claims[one.learner] = f"{relation} {_listed(others)}"
                 refused.append(one)
             else:
-                self._accepted[f"{result.login} for {who(result)}"] = result.student
-                self._ask(result, result.login or "", "Accepted, because no other learner claims it.")
+                self.unlisted.add(one.learner)
+                self._ask(result, result.login or "", "No list has this login, and no other learner claims it.")
         return refused
 
     def note_refusal(self, before: Result, after: Result) -> None:
@@ -101,12 +103,6 @@ class LoginDoubts:
     def warnings(self, results: Sequence[Result]) -> Iterator[GradingWarning]:
         """Yield a warning for each doubt, and for each row about an unknown learner."""
         yield from self._warnings
-        if self._accepted:
-            text = (
-                "These logins are not in the roster, and were accepted because no other learner claims them: "
-                f"{_listed(list(self._accepted))}."
-            )
-            yield GradingWarning(Cause.UNLISTED_LOGIN, text, tuple(self._accepted.values()))
         if self._nameless:
             text = (
                 f"No login is in the notebooks of {_listed(list(self._nameless))}. "

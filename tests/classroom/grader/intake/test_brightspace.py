@@ -64,7 +64,10 @@ def test_a_submission_reaches_its_row_by_name(tmp_path, name):
     found = collect(tmp_path, pack(tmp_path / "d.zip", [f"7001-2 - {name} - Mar 2, 2026 105 PM/a.ipynb"]))
     assert enrol(found, ClassList([path])).missing == {"ub": "Learner B"}
     assert (found[0].id, set(found[0].logins)) == ("ua", {"ua", "7001", "a@example.org"})
-    filled = give_back([result(student="Learner_A_39786", origin=Origin(name=name, system="Brightspace"))], path)
+    marks = [result(student="Learner_A_39786", origin=Origin(name=name, system="Brightspace"))]
+    guessed = give_back(marks, path)
+    assert guessed.entered == 0 and "only a guess that they are Learner A (ua)" in guessed.withheld[0].text
+    filled = give_back(marks, path, accepted=["Learner_A_39786"])
     assert filled.data.decode() == (
         "OrgDefinedId,Username,Last Name,First Name,Email,web-server Points Grade <Numeric MaxPoints:20>,"
         "End-of-Line Indicator\r\n#7001,#ua,A,Learner,a@example.org,16,#\r\n"

@@ -19,6 +19,7 @@ from k8slab.classroom.grader.lms.class_list import ClassList
 from k8slab.classroom.grader.model.origin import Origin
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
+from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.cli import main
 from k8slab.errors import K8sLabError
 from tests.classroom.grader.intake.test_systems import collect, pack
@@ -228,7 +229,7 @@ def grades(tmp_path):
 
 
 def test_feedback_goes_back_under_the_names_that_systems_look_for(tmp_path, grades):
-    list(return_all(grades, [], tmp_path / "out", "", []))
+    list(return_all(read_all(grades), grades, [], tmp_path / "out", "", []))
     for system, (_, name) in PLACES.items():
         with zipfile.ZipFile(tmp_path / "out" / f"feedback-{system.lower()}.zip") as archive:
             assert [one for one in archive.namelist() if not one.endswith(".txt")] == [name]
@@ -243,7 +244,7 @@ def test_clusters_of_failed_checks_go_back_beside_the_page(tmp_path):
     origin = Origin(key="1", system="Moodle", place=PLACES["Moodle"][0])
     tests = [{"name": "copies", "score": 0, "max_score": 1}]
     write_all([result(learner="ada", feedback="feedback/ada.html", origin=origin, tests=tests)], folder)
-    list(return_all(folder, [], tmp_path / "out", "", []))
+    list(return_all(read_all(folder), folder, [], tmp_path / "out", "", []))
     with zipfile.ZipFile(tmp_path / "out" / "feedback-moodle.zip") as archive:
         there = "Ada_12_assignsubmission_file_"
         assert archive.namelist() == [f"{there}/web-server.html", f"{there}/ada-copies.k8slab"]
@@ -251,14 +252,14 @@ def test_clusters_of_failed_checks_go_back_beside_the_page(tmp_path):
 
 def test_sakai_gets_grades_and_feedback_in_one_zip(tmp_path, grades):
     (tmp_path / "grades.csv").write_text(SAKAI)
-    list(return_all(grades, [tmp_path / "grades.csv"], tmp_path / "out", "", []))
+    list(return_all(read_all(grades), grades, [tmp_path / "grades.csv"], tmp_path / "out", "", []))
     with zipfile.ZipFile(tmp_path / "out" / "feedback-sakai.zip") as archive:
         assert '"Ada","8"' in archive.read("hw1/grades.csv").decode()
 
 
 def test_other_programs_formats(tmp_path, grades):
     out = tmp_path / "out"
-    list(return_all(grades, [], out, "", ["gradescope", "junit", "nbgrader"]))
+    list(return_all(read_all(grades), grades, [], out, "", ["gradescope", "junit", "nbgrader"]))
     record = json.loads((out / "gradescope" / "Canvas.json").read_text(encoding="utf-8"))
     assert (record["score"], [test["status"] for test in record["tests"]]) == (8, ["passed", "failed"])
     suite = ElementTree.parse(out / "junit.xml").getroot()[0]
@@ -278,4 +279,4 @@ def test_the_command_fills_an_export(tmp_path, grades, capsys):
 def test_an_export_is_never_overwritten(tmp_path, grades):
     (tmp_path / "export.csv").write_bytes(codecs.BOM_UTF8 + MOODLE.encode())
     with pytest.raises(K8sLabError, match="choose another folder"):
-        list(return_all(grades, [tmp_path / "export.csv"], tmp_path, "", []))
+        list(return_all(read_all(grades), grades, [tmp_path / "export.csv"], tmp_path, "", []))
