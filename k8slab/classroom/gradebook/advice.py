@@ -25,7 +25,8 @@ _ADVICE = {
     Cause.UNKNOWN_TIME: (
         "{text} For Moodle, add the current worksheet and grade again; otherwise deduct any penalty yourself."
     ),
-    Cause.LATE: "{text} Enter it as negative points under The whole exercise.",
+    Cause.LATE: '{text} Enter the penalty as negative points under "The whole exercise".',
+    Cause.MATCHED_BY_NAME: "{text} If that is wrong, press This is somebody else on the learner's page.",
     Cause.LOST_WORK: "{text} If that is wrong, add their submission and grade again.",
     Cause.COLUMN: "{text} on the Publish page of the assignment",
     Cause.GROUP_FEEDBACK: "{text} Upload their pages from feedback-pages.zip by hand.",

@@ -151,7 +151,9 @@ def test_a_deadline_is_never_skipped_in_silence(room, capsys):
     assert "No late penalty" not in capsys.readouterr().out
     Path("grades").rename("earlier")
     grade(late=LATE, rosters=[])
-    assert re.search(r"No late penalty was applied to .*Twin \(Twin_1\), Twin \(Twin_2\):", capsys.readouterr().out)
+    assert re.search(
+        r"Twin \(Twin_1\), Twin \(Twin_2\) in first: The late penalty .* cannot be", capsys.readouterr().out
+    )
 
 
 def test_canvas_excuses_a_learner_in_a_command_too(room, capsys):

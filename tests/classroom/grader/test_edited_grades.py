@@ -52,7 +52,9 @@ EDITED = {
 
 def test_the_file_has_these_bytes(tmp_path):
     write_all(STORED, tmp_path)
-    assert (tmp_path / "grades.csv").read_bytes() == TABLE.encode()
+    # `TABLE` lacks the last column, as the files of earlier releases do.
+    expected = TABLE.replace("\r\n", ",\r\n").replace("submission,", "submission,withheld")
+    assert (tmp_path / "grades.csv").read_bytes() == expected.encode()
 
 
 def test_a_column_of_a_later_release_is_no_edit(tmp_path, monkeypatch):
