@@ -158,7 +158,7 @@ def _register(folder: Path, registration: Registration) -> list[str]:
 def _check_solutions(with_checks: bool) -> list[str]:
     """Raise K8sLabError if learners could read the installed solutions, and return a warning for a checkout's."""
     from k8slab.classroom.grader.intake.sources import PACKAGE, TABLES, bundled_solutions, installed_solutions
-    from k8slab.classroom.hub.hidden_checks import is_public
+    from k8slab.classroom.hub.permissions import is_public
 
     solutions = bundled_solutions()
     # The bundled hidden checks come from a second, private environment, which only runs this command.

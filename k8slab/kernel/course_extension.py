@@ -1,7 +1,7 @@
 """The Jupyter Server extension that gives a learner on an existing hub their course, and connects it to the service.
 
 It replaces the command `k8slab.kernel.hub`, so that the hub's spawner stays as it is. If it fails, Jupyter Server logs
-the error and starts without it.
+the error and starts without it. It stops the server only if other accounts could read the learner's work.
 """
 
 from __future__ import annotations
@@ -16,9 +16,11 @@ from traitlets.config import Configurable
 
 from k8slab.base.hub_client.protocol import ACCESS_SCOPE, URL_VARIABLE
 from k8slab.classroom.hub import server_extension
+from k8slab.classroom.hub.permissions import require_private_server
 from k8slab.classroom.hub.service_settings import checked_url
 from k8slab.course.publishing.folder import prepare
 from k8slab.course.structure.content import content
+from k8slab.errors import K8sLabError
 from k8slab.kernel.hub import COPY
 
 
@@ -43,6 +45,11 @@ def _load_jupyter_server_extension(app: ServerApp) -> None:
     if not _is_in_class():
         app.log.info("k8slab adds no course, because this server's token lacks the scope %s", ACCESS_SCOPE)
         return
+    try:
+        require_private_server(Path(app.root_dir))
+    except K8sLabError as error:
+        app.log.critical("k8slab starts no server, because %s", error)
+        app.exit(1)
     settings = K8sLabCourse(parent=app)
     os.environ[URL_VARIABLE] = checked_url(settings.service_url, "c.K8sLabCourse.service_url")
     server_extension._load_jupyter_server_extension(app)

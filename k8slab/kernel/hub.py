@@ -18,6 +18,7 @@ from k8slab.base import storage
 from k8slab.base.hub_client.protocol import URL_VARIABLE
 from k8slab.base.installer import install_command
 from k8slab.classroom.hub import configuration
+from k8slab.classroom.hub.permissions import require_private_server
 from k8slab.classroom.hub.service_settings import ServiceSettings, checked_url, loopback_url
 from k8slab.course.publishing.folder import START, prepare
 from k8slab.course.publishing.handout import release_course
@@ -43,7 +44,7 @@ configure(c, Path(__file__).with_name("{COURSE}"))
 # Every account of this machine can log in, unless you name the users or groups that are allowed.
 # c.Authenticator.allowed_users = {{"LOGIN", "OTHER-LOGIN"}}
 
-# Without a certificate, passwords travel unencrypted.
+# Without a certificate, nobody can log in from another computer, because passwords would travel unencrypted.
 # c.JupyterHub.ssl_key = "key.pem"
 # c.JupyterHub.ssl_cert = "certificate.pem"
 '''
@@ -157,6 +158,10 @@ def write_class(
 
 def main() -> None:
     """Create or update the learner's copy of the course, and start their server."""
+    try:
+        require_private_server(Path.cwd())
+    except K8sLabError as error:
+        sys.exit(f"error: k8slab starts no server, because {error}")
     has_course = len(sys.argv) > 1 and not sys.argv[1].startswith("-")
     prepare(Path(COPY), Path(sys.argv.pop(1)) if has_course else content())
     os.environ.update(jupyter_environment())

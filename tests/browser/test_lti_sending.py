@@ -28,6 +28,7 @@ def hub(tmp_path):
     with closing(Platform(CANVAS)) as platform:
         platform.members = [member(*one) for one in NAMES.items()] + [member("tom", role="Instructor")]
         made = Hub(tmp_path, platform)
+        made.grading_type = None
         made.run()
         yield made
         made.site.sender.close()
@@ -67,6 +68,14 @@ def test_an_instructor_follows_the_sending_and_decides_by_keyboard(chromium, hub
         shot(page, f"lti-before-{scheme}")
         press("Publish")
         summary = page.locator("#lti [data-summary]")
+        expect(summary).to_contain_text("Withheld: 5.")
+        shot(page, f"lti-withheld-{scheme}")
+        assert accessibility(page.locator("main")) == []
+        page.get_by_role("radio", name="Complete/Incomplete").press("Space")
+        press("Save and send")
+        expect(page.get_by_role("alert")).to_contain_text("needs a pass mark")
+        page.get_by_role("radio", name="Complete/Incomplete").press("ArrowUp")
+        press("Save and send")
         expect(summary).to_contain_text("Waiting: 5.")
         page.get_by_role("button", name="Check again").focus()
         hub.run(1)

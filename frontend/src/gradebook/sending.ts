@@ -17,7 +17,7 @@ export async function followSending(): Promise<void> {
   let section = document.getElementById("lti");
   while (section?.dataset.follow) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MILLISECONDS));
-    // A replaced section would lose the column that the instructor is choosing.
+    // A replaced section would lose the column or the grading type that the instructor is choosing.
     if (document.hidden || isChoosing(section)) continue;
     const newer = await fetchSection(section.dataset.follow);
     if (!newer || newer.outerHTML === section.outerHTML) continue;
@@ -30,7 +30,10 @@ export async function followSending(): Promise<void> {
 }
 
 const isChoosing = (section: Element): boolean =>
-  section.querySelector("details[open], select:focus") !== null ||
+  section.querySelector("details[open], select:focus, input:focus") !== null ||
+  [...section.querySelectorAll("input")].some(
+    (one) => one.checked !== one.defaultChecked || (one.type === "text" && one.value !== one.defaultValue),
+  ) ||
   [...section.querySelectorAll("option")].some((one) => one.value && one.selected !== one.defaultSelected);
 
 /** Return the section as it is now, or null if the hub does not answer with it. */

@@ -14,6 +14,7 @@ from typing import NamedTuple, Protocol, TypeVar
 
 import msgspec
 from msgspec import Struct, field
+from msgspec.structs import replace
 
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
@@ -42,6 +43,12 @@ class Membership(StrEnum):
     LEARNER = "learner"
     STAFF = "staff"
     LEFT = "left"
+    TEST_STUDENT = "test student"
+
+    @property
+    def can_get_marks(self) -> bool:
+        """Whether marks are sent, unless the row is withdrawn. A test student's is, until an instructor enrols it."""
+        return self in (Membership.LEARNER, Membership.TEST_STUDENT)
 
 
 class Member(Struct, frozen=True):
@@ -93,6 +100,19 @@ class Column(Struct, frozen=True):
         return "/lti-ags" in self.url
 
 
+class GradingType(Struct, frozen=True):
+    """How an instructor says that a column counts: in points, or as complete from ``pass_percent`` upwards."""
+
+    pass_percent: float | None = None
+
+    def applied_to(self, mark: Mark) -> Mark:
+        """Return the mark that makes the column show the right grade."""
+        if self.pass_percent is None:
+            return mark
+        has_passed = round(100 * mark.score / mark.maximum, 6) >= self.pass_percent
+        return replace(mark, score=mark.maximum if has_passed else 0.0)
+
+
 class Retry(Struct, frozen=True):
     """The failures in a row of one job, and the last one's message. ``due`` is its next try, or 0 for none."""
 
@@ -102,7 +122,7 @@ class Retry(Struct, frozen=True):
 
 
 class State(StrEnum):
-    """How far a mark has been sent. The values are the words on the page. Only the pages use the last three."""
+    """How far a mark has been sent. The values are the words on the page. Only the pages use the last four."""
 
     WAITING = "waiting"
     RETRYING = "retrying"
@@ -115,6 +135,7 @@ class State(StrEnum):
     KEPT = "kept"
     NOT_SENT = "not sent"
     LEFT_THERE = "still there"
+    WITHHELD = "withheld"
 
 
 #: The states in which a mark is sent only if an instructor says so.
@@ -127,7 +148,8 @@ class Delivery(Struct):
     ``confirmed`` is the last mark that was read back, and ``confirmed_as`` the platform's form of it. ``attempts`` are
     the later marks that may have arrived, and ``accepted`` is the one for which the platform last answered with
     success. ``submitted`` is the hand-in that the platform knows of, and ``replaced`` the last entry that an instructor
-    chose to replace. ``writes`` counts successes, so that such a choice serves only once.
+    chose to replace. ``writes`` counts successes, so that such a choice serves only once. ``forced`` is the mark that
+    an instructor chose to send although the hub could not find the one before it.
     """
 
     mark: Mark | None = None
@@ -144,6 +166,7 @@ class Delivery(Struct):
     timestamp: int = 0
     writes: int = 0
     request: int = 0
+    forced: Mark | None = None
 
     @property
     def may_be_there(self) -> bool:
@@ -151,8 +174,13 @@ class Delivery(Struct):
         return bool(self.confirmed or self.attempts)
 
     @property
+    def last_sent(self) -> Mark | None:
+        """The newest mark that the platform may have."""
+        return self.attempts[-1] if self.attempts else self.confirmed
+
+    @property
     def replace_token(self) -> str:
-        """The choice that lets this mark replace this entry, once."""
+        """The choice that lets this mark replace this entry, once. Without a mark, it dismisses the conflict."""
         return f"replace {_digest(self.there, self.state is State.UNREADABLE, self.mark, self.writes)}"
 
     @property
@@ -188,16 +216,21 @@ class Status(Struct):
 
 
 class Recipient(NamedTuple):
-    """A learner with a published mark, or a member who may have had one. Without a ``mark``, ``why_not`` says why."""
+    """A learner with a published mark, or a member who may have had one. Without a ``mark``, ``why_not`` says why.
+
+    A mark that ``is_withheld`` waits for the column's grading type.
+    """
 
     learner: str
     sub: str
     mark: Mark | None
     why_not: str = ""
+    is_withheld: bool = False
 
 
 CHOICE = Kind("lti choice", str)  # assignment, learner, item: the column's URL; the value is a token of `Delivery`
 CHOSEN_COLUMN = Kind("lti column", str)  # assignment; the value is the column's URL
+GRADING_TYPE = Kind("lti grading type", GradingType)  # item: the column's URL
 
 
 def _digest(*parts: object) -> str:
@@ -231,6 +264,16 @@ def column_of(book: Gradebook, status: Status, assignment: str) -> Column | None
     return next((one for one in offered if one.url == chosen), status.columns.get(assignment))
 
 
+def grading_type_of(book: Gradebook, column: Column | None) -> GradingType | None:
+    """Return how a column counts, or None if an instructor has yet to say so.
+
+    In a Complete/Incomplete column, Canvas counts any score above 0 as complete, and no LTI message shows that type.
+    """
+    if column is None or not column.is_canvas:
+        return GradingType()
+    return book.get(GRADING_TYPE, Key(item=column.url))
+
+
 def _delivery_note(column: Column, sub: str) -> str:
     return f"lti delivery {_digest(column.url, sub)}"
 
@@ -255,17 +298,17 @@ def add_request(book: Gradebook, assignment: str = "") -> None:
     book.set_note(f"lti requests {assignment}", str(requests_for(book, assignment) + 1))
 
 
-def recipients(book: Gradebook, definition: values.Definition) -> list[Recipient]:
-    """Return who gets which mark in an assignment. Only what is published counts."""
+def recipients(book: Gradebook, definition: values.Definition, column: Column | None) -> list[Recipient]:
+    """Return who gets which mark in an assignment's column. Only what is published counts."""
     members, withdrawn = read_members(book), book.learners(values.WITHDRAWN)
     excused = read_excused(book, definition.subjects)
     published = {key.learner: one for key, one in book.all(values.PUBLISHED, [definition.assignment.name]).items()}
     times = {one.folder: one.time for one in book.all(values.VERSION, definition.subjects).values()}
-    accounts = _accounts(book, members)
+    accounts, grading_type = _accounts(book, members), grading_type_of(book, column)
     found = []
     for learner in sorted({*published, *accounts}):
         own = accounts.get(learner, [])
-        active = [one for one in own if one.membership is Membership.LEARNER]
+        active = [one for one in own if one.membership.can_get_marks]
         sub = (active or own)[0].sub if own else ""
         mark = _mark(published[learner], times) if learner in published else None
         if learner in excused:
@@ -282,7 +325,12 @@ def recipients(book: Gradebook, definition: values.Definition) -> list[Recipient
             why_not = "LTI takes no negative mark, and none with a maximum of 0: change the mark, or enter it there"
         else:
             why_not = ""
-        found.append(Recipient(learner, sub, None if why_not else mark, why_not))
+        if mark is None or why_not:
+            found.append(Recipient(learner, sub, None, why_not))
+        elif grading_type is None:
+            found.append(Recipient(learner, sub, mark, is_withheld=0 < mark.score < mark.maximum))
+        else:
+            found.append(Recipient(learner, sub, grading_type.applied_to(mark)))
     return found
 
 

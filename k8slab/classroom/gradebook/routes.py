@@ -80,6 +80,7 @@ ACTIONS: dict[str, View] = {
     "lti-read": sending.read_again,
     "lti-decide": sending.decide,
     "lti-column": sending.choose_column,
+    "lti-grading-type": sending.set_grading_type,
     "undo": history.undo,
 }
 PATTERN = f"({'|'.join([*PAGES, PROGRESS])})"

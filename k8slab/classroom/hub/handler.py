@@ -21,7 +21,7 @@ class Handler(HubOAuthenticated, web.RequestHandler):
 
     login = ""
     is_instructor = False
-    #: Whether the hub knows the user as an instructor, but no recent launch from the learning system confirms that.
+    #: Whether the hub knows the user as an instructor, but the learning system no longer confirms that.
     has_lapsed_role = False
 
     @property

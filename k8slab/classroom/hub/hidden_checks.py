@@ -6,7 +6,7 @@ if the course has one.
 
 from __future__ import annotations
 
-import stat
+import shlex
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,7 +14,9 @@ from pathlib import Path
 from k8slab.base import storage
 from k8slab.classroom.grader.intake.assignment_rules import read_assignments
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, TABLES, Sources, open_sources
+from k8slab.classroom.hub.permissions import is_public
 from k8slab.course.structure.syllabus import read_course
+from k8slab.errors import K8sLabError
 
 FOLDER = "checks"
 
@@ -34,6 +36,11 @@ def replacing(data: Path, source: Path | None, with_checks: bool, warn: Callable
     The block updates the learners' course, so an error in either the course or the checks changes neither.
     ``source`` is the course, or None for the bundled one.
     """
+    if source and _has_readable_solutions(source):
+        raise K8sLabError(
+            f"learners could read the solutions and hidden checks in {source}: run "
+            f"`chmod 700 {shlex.quote(str(source))}`, and then this command again"
+        )
     warnings = []
     with storage.writing_folder(data / FOLDER, replace=True) as staged:
         # On a new hub, the files are staged outside the private folder.
@@ -47,18 +54,8 @@ def replacing(data: Path, source: Path | None, with_checks: bool, warn: Callable
             )
         warnings += _copy_assignments(source, data / FOLDER / TABLES, staged)
         yield
-    if source and _has_readable_solutions(source):
-        warnings.append(f"learners can read the solutions and hidden checks in {source}: run chmod 700 on that folder")
     for warning in warnings:
         warn(warning)
-
-
-def is_public(path: Path) -> bool:
-    """Return whether the permission bits let every account read a file. Groups and ACLs are not considered."""
-    path = path.resolve()
-    if not path.is_file() or not path.stat().st_mode & stat.S_IROTH:
-        return False
-    return all(folder.stat().st_mode & stat.S_IXOTH for folder in path.parents)
 
 
 def _copy_checks(source: Path | None, staged: Path) -> list[str]:
@@ -96,10 +93,10 @@ def _copy_assignments(source: Path | None, earlier: Path, staged: Path) -> list[
             f"the assignments in {earlier} were not updated, because {source} is the learners' version: "
             "if they have changed, give your course folder to --course"
         ]
-    return [
-        f"{earlier} was removed with any assignments in it, because this course has no grading/{TABLES}: "
-        "to get it back, give the earlier course to --course"
-    ]
+    raise K8sLabError(
+        f"this would remove the hub's assignments and deadlines, because {source or 'the bundled course'} has no "
+        f"grading/{TABLES}: give the hub's course to --course, or delete {earlier} if they should go"
+    )
 
 
 def _is_release(source: Path) -> bool:

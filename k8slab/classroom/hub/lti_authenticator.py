@@ -8,22 +8,20 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from jupyterhub.spawner import LocalProcessSpawner, SimpleLocalProcessSpawner
 from jupyterhub.utils import url_path_join
 from ltiauthenticator.lti13.auth import LTI13Authenticator
-from tornado import web
 from traitlets import Unicode, default
 
 from k8slab.base.hub_client.protocol import INSTRUCTORS
-from k8slab.classroom.hub import lti_pages
+from k8slab.classroom.hub import lti_pages, spawning
 from k8slab.classroom.hub.authenticator import has_no_allow_setting
+from k8slab.classroom.hub.roster import TEST_STUDENTS
 from k8slab.classroom.lti import urls
 from k8slab.classroom.lti.accounts import ensure_account
 from k8slab.classroom.lti.logins import is_lti_login
 from k8slab.classroom.lti.records import Person, display_name
 from k8slab.classroom.lti.roles import Role
 from k8slab.course.exercises.learner_values import NAME_VARIABLE
-from k8slab.errors import K8sLabError
 
 
 class LtiAccounts(LTI13Authenticator):
@@ -63,9 +61,10 @@ class LtiAccounts(LTI13Authenticator):
         person = data.get("person") if isinstance(data, dict) else None
         if not isinstance(person, Person):
             return None
+        groups = {INSTRUCTORS: person.role == Role.INSTRUCTOR, TEST_STUDENTS: person.is_test_student}
         return {
             "name": person.login,
-            "groups": [INSTRUCTORS] if person.role == Role.INSTRUCTOR else [],
+            "groups": [name for name, is_member in groups.items() if is_member],
             "user_info": {"display_name": person.name or person.email or person.login},
         }
 
@@ -74,11 +73,7 @@ class LtiAccounts(LTI13Authenticator):
         if not is_lti_login(user.name):
             return
         spawner.environment = {**spawner.environment, NAME_VARIABLE: display_name(self.launches.data, user.name)}
-        if isinstance(spawner, LocalProcessSpawner) and not isinstance(spawner, SimpleLocalProcessSpawner):
-            try:
+        if spawning.uses_accounts(spawner):
+            with spawning.showing_errors():
                 await to_thread(ensure_account, user.name)
-            except (K8sLabError, OSError) as error:
-                message = f"Your server cannot start. Give this message to the hub's administrator: {error}."
-                failure: Any = web.HTTPError(500, "%s", message)
-                failure.jupyterhub_message = message  # The hub shows this if the start fails after its first second.
-                raise failure from None
+                await to_thread(spawning.require_private_home, user.name)

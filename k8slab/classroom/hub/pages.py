@@ -82,7 +82,10 @@ class InstructorHandler(PageHandler):
         """Refuse everyone who lacks the instructors' scope."""
         await super().prepare()
         if self.has_lapsed_role:
-            raise Refused(403, "your login as an instructor has ended. Open the hub from your course again")
+            advice = "Open the hub from your course again"
+            if self.request.method == "POST":
+                advice = f"This form was not saved. {advice} in another tab, and then reload this page to send it"
+            raise Refused(403, f"your login as an instructor has ended. {advice}")
         if self.login and not self.is_instructor:
             raise Refused(403, "this page is for instructors. Your submissions and feedback are on your home page")
 
@@ -170,11 +173,12 @@ class LiveHandler(InstructorHandler):
     async def get(self) -> None:
         """Show the lesson and the question in the URL, or else the busiest lesson and its latest question."""
         catalogue, live = self.classroom.catalogue, self.classroom.live
-        instructors = (await self.classroom.roster.members()).instructors
-        lessons = live.lessons(instructors)
+        members = await self.classroom.roster.members()
+        not_counted = members.instructors | members.test_students
+        lessons = live.lessons(not_counted)
         lesson = self.get_argument("lesson", "") or next(iter(lessons), "")
         questions = catalogue.projector_questions(lesson) if lesson else {}
-        counts = live.counts(lesson, instructors)
+        counts = live.counts(lesson, not_counted)
         answered = [name for name in counts.answers if name in questions]
         name = self.get_argument("question", "") or (answered[-1] if answered else "")
         script, directives = page_script()

@@ -12,6 +12,9 @@ from tornado.log import app_log
 
 from k8slab.base.hub_client.protocol import INSTRUCTORS
 
+#: The hub's group for the accounts with which a learning system lets an instructor see the course as a learner.
+TEST_STUDENTS = "k8slab-test-students"
+
 
 class _User(msgspec.Struct):
     name: str
@@ -34,6 +37,7 @@ class Members(NamedTuple):
     learners: frozenset[str] = frozenset()
     instructors: frozenset[str] = frozenset()
     is_current: bool = False
+    test_students: frozenset[str] = frozenset()
 
 
 class Roster:
@@ -71,4 +75,5 @@ class Roster:
                 break
         instructors = frozenset(one.name for one in users if INSTRUCTORS in (*one.roles, *one.groups))
         in_class = frozenset(one.name for one in users if not self._group or self._group in one.groups)
-        return Members(in_class - instructors, instructors, True)
+        test_students = frozenset(one.name for one in users if TEST_STUDENTS in one.groups)
+        return Members(in_class - instructors - test_students, instructors, True, test_students)

@@ -21,7 +21,7 @@ from msgspec import Struct, field
 from k8slab.classroom.lti.logins import login_for
 from k8slab.classroom.lti.records import Person
 from k8slab.classroom.lti.registration import Registration
-from k8slab.classroom.lti.roles import Role, course_role
+from k8slab.classroom.lti.roles import Role, course_role, is_test_student
 from k8slab.errors import K8sLabError
 
 #: The seconds by which the clocks of the hub and the platform may differ.
@@ -111,7 +111,8 @@ class Launch(Struct, kw_only=True):
         """Return the record of the person who launches now."""
         sub, name = self.sub or "", self.name or f"{self.given_name or ''} {self.family_name or ''}"
         login, now = login_for(self.iss, sub), datetime.now(UTC)
-        return Person(self.iss, self.course, now, login, sub, self.role, _one_line(name), _one_line(self.email or ""))
+        name, email = _one_line(name), _one_line(self.email or "")
+        return Person(self.iss, self.course, now, login, sub, self.role, name, email, is_test_student(self.roles))
 
 
 def _one_line(text: str) -> str:

@@ -15,10 +15,12 @@ from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.lti.logins import login_for
 from k8slab.classroom.lti.records import Course, Person
 from k8slab.classroom.lti.registration import Registration
-from k8slab.classroom.lti.roles import Role, course_role
+from k8slab.classroom.lti.roles import Role, course_role, is_test_student
 from k8slab.classroom.lti.services import ListedMember, ServiceError, one_line
 
 AUTHOR, _LIST = "the learning system", "lti class list"
+#: A class list by ``sub``. A person may have a row for each of their enrolments.
+Enrolments = dict[str, list[ListedMember]]
 
 
 class _ClassList(Struct):
@@ -30,25 +32,37 @@ class _ClassList(Struct):
     members: dict[str, Member] = field(default_factory=dict)
 
 
-def store_list(book: Gradebook, course: Course, listed: Iterable[ListedMember], time: float) -> None:
-    """Store a complete class list. Raises ServiceError for an empty one, which would withdraw everybody."""
-    rows: dict[str, list[ListedMember]] = {}
+def by_person(listed: Iterable[ListedMember]) -> Enrolments:
+    """Group a complete class list. Raises ServiceError for an empty one, which would withdraw everybody."""
+    rows: Enrolments = {}
     for one in listed:
         rows.setdefault(str(one.user_id), []).append(one)
     if not rows or "" in rows:
         raise ServiceError("the learning system's class list is empty, or has a member without an ID")
-    members = {login_for(course.issuer, sub): _member(sub, some) for sub, some in rows.items()}
+    return rows
+
+
+def store_list(book: Gradebook, course: Course, listed: Enrolments, time: float) -> None:
+    """Store a complete class list."""
+    members = {login_for(course.issuer, sub): _member(sub, rows) for sub, rows in listed.items()}
     lti_state.write_note(book, _LIST, _ClassList(course.issuer, course.course, time, members))
 
 
 def _member(sub: str, rows: list[ListedMember]) -> Member:
-    """Return a person, who may have a row for each of their enrolments."""
-    active = [one for one in rows if (one.status or "Active").casefold() == "active"]
-    role = course_role(role for one in active or rows for role in one.roles)
-    membership = Membership.STAFF if role is not Role.LEARNER else Membership.LEARNER if active else Membership.LEFT
+    active = [one for one in rows if one.is_active]
+    roles = [role for one in active or rows for role in one.roles]
+    membership = _membership(course_role(roles), is_test_student(roles))
+    if membership is Membership.LEARNER and not active:
+        membership = Membership.LEFT
     first = rows[0]
     name = one_line(first.name) or one_line(f"{first.given_name or ''} {first.family_name or ''}")
     return Member(sub, membership, name, one_line(first.email))
+
+
+def _membership(role: Role, is_test: bool) -> Membership:
+    if is_test:
+        return Membership.TEST_STUDENT
+    return Membership.LEARNER if role is Role.LEARNER else Membership.STAFF
 
 
 def _combined(listed: _ClassList, people: Mapping[str, Person], known: Mapping[str, Member]) -> dict[str, Member]:
@@ -58,11 +72,13 @@ def _combined(listed: _ClassList, people: Mapping[str, Person], known: Mapping[s
         sources = [listed.members[login]] if login in listed.members else []
         is_current = bool(sources)
         if person := people.get(login):
-            membership = Membership.LEARNER if person.role is Role.LEARNER else Membership.STAFF
+            membership = _membership(person.role, person.is_test_student)
             is_newer = person.time.timestamp() > listed.time
             launched = Member(person.sub, membership, one_line(person.name), one_line(person.email))
             sources.insert(0 if is_newer else len(sources), launched)
             is_current |= is_newer
+        # A platform may mark its test student in only one of the two.
+        is_test = any(one.membership is Membership.TEST_STUDENT for one in sources)
         if login in known:
             # A launch that is older than the list must not bring back an old name.
             sources.insert(1 if is_current else 0, known[login])
@@ -71,6 +87,8 @@ def _combined(listed: _ClassList, people: Mapping[str, Person], known: Mapping[s
         # Moodle's list calls a non-editing teacher a learner, and only their launch has the right role.
         if person and person.role is Role.INSTRUCTOR:
             member = replace(member, membership=Membership.STAFF)
+        elif is_test:
+            member = replace(member, membership=Membership.TEST_STUDENT)
         has_left = not is_current and member.membership is Membership.LEARNER
         found[login] = replace(member, membership=Membership.LEFT) if has_left else member
     return found
@@ -89,13 +107,13 @@ def enrol(book: Gradebook, registration: Registration, read_people: Callable[[],
         return known, _combined(listed, read_people(), own)
 
     known, members = read()
-    if members == known and not _without_row(book, members):
+    if members == known and not _unrecorded(book, members, read_people()):
         return
     with book.change(AUTHOR, "Read the course's members", is_fixed=True):
         # Another thread may have done the same before this one got the lock.
         known, members = read()
-        # A teacher who has tried an exercise gets a row, so that `store_members` withdraws it.
-        for login in _without_row(book, members):
+        # A teacher or a test student who has tried the hub gets a row, so that `store_members` withdraws it.
+        for login in sorted(_unrecorded(book, members, read_people()) - book.learners(values.LEARNER)):
             book.put(values.LEARNER, Key(learner=login), members[login].name)
         rows, stored = book.learners(values.LEARNER) | lti_state.rows_of_merged(book).keys(), []
         for login, member in members.items():
@@ -108,7 +126,8 @@ def enrol(book: Gradebook, registration: Registration, read_people: Callable[[],
         lti_state.write_note(book, lti_state.MEMBERS, members)
 
 
-def _without_row(book: Gradebook, members: Mapping[str, Member]) -> list[str]:
-    """Return the members who have handed in work, but whose name the gradebook lacks."""
-    with_work = book.learners(values.VERSION) & members.keys()
-    return sorted(with_work - book.learners(values.LEARNER) - lti_state.rows_of_merged(book).keys())
+def _unrecorded(book: Gradebook, members: Mapping[str, Member], people: Mapping[str, Person]) -> set[str]:
+    """Return the members whom the pages would count as learners, and whose enrolment the gradebook lacks."""
+    launched = {login for login, one in people.items() if one.role is Role.LEARNER}
+    counted = (launched | book.learners(values.VERSION) | book.learners(values.LEARNER)) & members.keys()
+    return counted - book.learners(values.MEMBER) - lti_state.rows_of_merged(book).keys()

@@ -1,6 +1,7 @@
 """The records that launches leave for the service: the people, the course, and its links to the hub.
 
-Only the hub's process writes them. The readers return only records of the registered issuer and course.
+Only the hub's process writes them, except for `Instructors`, which only the sender writes. The readers return only
+records of the registered issuer and course.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from k8slab.classroom.lti.registration import read_registration
 from k8slab.classroom.lti.roles import Role
 from k8slab.errors import K8sLabError
 
-#: The time for which a launch proves the role of an instructor. The platform does not report a withdrawn role.
+#: The time for which a launch proves the role of an instructor. A class list can end the role earlier.
 INSTRUCTOR_TIME = timedelta(hours=12)
 
 
@@ -39,6 +40,7 @@ class Person(Record, frozen=True):
     role: Role
     name: str = ""
     email: str = ""
+    is_test_student: bool = False
 
 
 class Course(Record, frozen=True):
@@ -63,6 +65,20 @@ class Link(Record, frozen=True):
     line_item_url: str = ""
 
 
+class Denial(Struct, frozen=True):
+    """A class list of a certain time that lacked an instructor, or gave them another ``role``."""
+
+    time: datetime
+    role: Role | None
+
+
+class Instructors(Record, frozen=True):
+    """What the class lists have said about instructors, by login. ``listed`` are those whom any list has confirmed."""
+
+    listed: frozenset[str] = frozenset()
+    denied: dict[str, Denial] = {}
+
+
 R = TypeVar("R", bound=Record)
 
 
@@ -77,9 +93,21 @@ def read_person(data: Path, login: str) -> Person | None:
 
 
 def is_instructor_now(data: Path, login: str) -> bool:
-    """Return whether a person's latest launch was that of an instructor, and is recent. Raises K8sLabError."""
+    """Return whether a person's latest launch is a recent one of an instructor, which no class list has denied since.
+
+    Raises K8sLabError.
+    """
     person = read_person(data, login)
-    return person is not None and person.role == Role.INSTRUCTOR and datetime.now(UTC) - person.time < INSTRUCTOR_TIME
+    if person is None or person.role != Role.INSTRUCTOR or datetime.now(UTC) - person.time >= INSTRUCTOR_TIME:
+        return False
+    instructors = read_instructors(data)
+    denial = instructors.denied.get(login) if instructors else None
+    return denial is None or denial.time < person.time
+
+
+def read_instructors(data: Path) -> Instructors | None:
+    """Return what the class lists have said about instructors, or None before the first. Raises K8sLabError."""
+    return next(iter(_read(data, "instructors.json", Instructors)), None)
 
 
 def display_name(data: Path, login: str) -> str:
@@ -100,12 +128,14 @@ def read_links(data: Path) -> list[Link]:
     return sorted(_read(data, "links/*.json", Link), key=lambda one: one.time)
 
 
-def write_record(data: Path, record: Person | Course | Link) -> None:
+def write_record(data: Path, record: Person | Course | Link | Instructors) -> None:
     """Store a record in place of the earlier one for the same person, course or link. Raises OSError."""
     if isinstance(record, Person):
         name = f"people/{record.login}.json"
     elif isinstance(record, Link):
         name = f"links/{hashlib.sha256(record.id.encode()).hexdigest()}.json"
+    elif isinstance(record, Instructors):
+        name = "instructors.json"
     else:
         name = "course.json"
     files.write(data, data / files.FOLDER / name, record)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from enum import StrEnum
 
 _MEMBERSHIP = "http://purl.imsglobal.org/vocab/lis/v2/membership"
+_TEST_USER = "http://purl.imsglobal.org/vocab/lti/system/person#TestUser"
 
 
 class Role(StrEnum):
@@ -23,6 +24,11 @@ def course_role(roles: Iterable[str]) -> Role:
         return Role.LEARNER
     # Open edX sends only the course role Administrator for a course's owner.
     return Role.INSTRUCTOR if principal & {"Instructor", "Administrator"} else Role.NONE
+
+
+def is_test_student(roles: Collection[str]) -> bool:
+    """Return whether some LTI roles are those of a learner whom the platform has made up, as for Student View."""
+    return _TEST_USER in roles and course_role(roles) is Role.LEARNER
 
 
 def _principal_role(role: str) -> str:

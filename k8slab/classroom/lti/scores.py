@@ -11,6 +11,7 @@ from k8slab.classroom.lti.services import ServiceError
 FIRST_WAIT, LONGEST_WAIT = 15, 900
 #: A platform may take a moment to show a score that it has accepted, so a mismatch is read this often.
 READS_BACK = 4
+_NOT_LISTED = "its results do not list this learner"
 
 
 def backoff(retry: Retry, now: float, problem: str, tries: float = math.inf) -> Retry:
@@ -34,17 +35,22 @@ def take_up(delivery: Delivery, mark: Mark | None, choice: str | None, request: 
     return 0 < delivery.retry.due <= now
 
 
-def compare(delivery: Delivery, there: Entry | None, choice: str | None, now: float) -> bool:
-    """Record what a cell has, and return whether its mark is to be sent now."""
+def compare(delivery: Delivery, there: Entry | None, choice: str | None, now: float, has_strays: bool) -> bool:
+    """Record what a cell has, and return whether its mark is to be sent now.
+
+    ``has_strays`` says that the column has a result which the hub cannot attribute to a learner.
+    """
     mark, is_latest = delivery.mark, delivery.attempts[-1:] == [delivery.mark]
     delivery.there, delivery.time, delivery.state = there, now, State.CONFLICT
     is_accepted = is_latest and delivery.accepted == mark
+    if there is None and delivery.may_be_there and not _may_repeat(delivery, has_strays):
+        return _compare_missing(delivery, choice, is_accepted, now)
     is_unchanged = there == delivery.confirmed_as
     is_ours = is_unchanged or any(there and _may_come_from(there, one) for one in delivery.attempts)
     if mark is None:
         delivery.state, delivery.retry = State.WAITING, Retry()
         if there is None or there.score is None or not is_ours:
-            delivery.confirmed, delivery.confirmed_as, delivery.attempts = None, None, []
+            _forget(delivery)
         return False
     if there and _shows(there, mark):
         # An answer may have been lost, or the gradebook restored from a backup. Then our comment is the proof.
@@ -67,9 +73,32 @@ def compare(delivery: Delivery, there: Entry | None, choice: str | None, now: fl
     return False
 
 
+def _may_repeat(delivery: Delivery, has_strays: bool) -> bool:
+    """Return whether a missing result only shows that the first request has failed, which is then repeated."""
+    return not (delivery.writes or has_strays) and delivery.attempts == [delivery.mark]
+
+
+def _compare_missing(delivery: Delivery, choice: str | None, is_accepted: bool, now: float) -> bool:
+    """Do the work of `compare` for a mark that was sent, and that the results lack.
+
+    The cell need not be empty: after a merge of accounts, Canvas lists it under an ID that the hub does not know.
+    """
+    is_chosen = choice == delivery.replace_token
+    if is_chosen and delivery.mark:
+        delivery.forced = delivery.mark
+        return True
+    if is_chosen:
+        _forget(delivery)
+        delivery.state, delivery.writes = State.WAITING, delivery.writes + 1
+    elif is_accepted and delivery.forced == delivery.mark:
+        delivery.state = State.ACCEPTED
+    delivery.retry = backoff(delivery.retry, now, _NOT_LISTED, READS_BACK) if is_accepted else Retry()
+    return False
+
+
 def compare_unread(delivery: Delivery, problem: str, choice: str | None, now: float) -> bool:
     """Record that the platform refuses to show a cell, and return whether its mark is to be sent all the same."""
-    latest = delivery.attempts[-1] if delivery.attempts else delivery.confirmed
+    latest = delivery.last_sent
     is_sent = latest == delivery.mark and (delivery.accepted == latest or not delivery.attempts)
     delivery.there, delivery.time, delivery.state = None, now, State.ACCEPTED if is_sent else State.UNREADABLE
     if delivery.mark and not is_sent and choice == delivery.replace_token:
@@ -101,8 +130,12 @@ def fail(delivery: Delivery, error: ServiceError, now: float) -> None:
     delivery.state = State.RETRYING if delivery.retry.due else State.REFUSED
 
 
+def _forget(delivery: Delivery) -> None:
+    delivery.confirmed, delivery.confirmed_as, delivery.attempts, delivery.forced = None, None, [], None
+
+
 def _confirm(delivery: Delivery) -> None:
-    delivery.state, delivery.retry = State.CONFIRMED, Retry()
+    delivery.state, delivery.retry, delivery.forced = State.CONFIRMED, Retry(), None
     delivery.confirmed, delivery.confirmed_as, delivery.attempts = delivery.mark, delivery.there, []
     delivery.submitted = delivery.mark.submitted if delivery.mark else None
     delivery.writes += 1

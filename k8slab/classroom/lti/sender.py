@@ -21,7 +21,7 @@ from k8slab.classroom.gradebook.lti_state import CHOICE, Column, Delivery, Entry
 from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.values import Definition
-from k8slab.classroom.lti import columns, files, members, records, scores
+from k8slab.classroom.lti import columns, files, instructors, members, records, scores
 from k8slab.classroom.lti.registration import read_registration
 from k8slab.classroom.lti.services import TIMEOUT_SECONDS, ServiceError, Services, one_line
 from k8slab.errors import K8sLabError
@@ -224,7 +224,8 @@ class _Round:
         if not status.class_list_url or not (is_requested or self._is_time_for(status.class_list)):
             return
         try:
-            listed = self._services.members(self._course.memberships_url)
+            listed = members.by_person(self._services.members(self._course.memberships_url))
+            instructors.follow_list(self._book.folder, self._course, listed, started)
             members.store_list(self._book, self._course, listed, started)
         except ServiceError as error:
             # A class list that the platform cannot deliver in time must not keep the marks from being sent.
@@ -275,7 +276,9 @@ class _Round:
         """Return the cells with something to do. Those that have failed come last, so they hold up nobody."""
         name, cells = definition.assignment.name, []
         request = lti_state.requests_for(self._book, name)
-        for one in lti_state.recipients(self._book, definition):
+        for one in lti_state.recipients(self._book, definition, column):
+            if one.is_withheld:
+                continue
             delivery = lti_state.read_delivery(self._book, column, one.sub)
             choice = self._book.get(CHOICE, lti_state.choice_key(name, one.learner, column))
             if scores.take_up(delivery, one.mark, choice, request, self._now()):
@@ -312,11 +315,12 @@ class _Round:
         """Read a column, and return the cells whose mark is to be sent. The others are stored. Raises ServiceError."""
         to_send, settled = [], []
         entries, refusal = self._read_column(column)
+        has_strays = self._has_strays(column, entries)
         for cell in cells:
             if refusal:
                 is_to_send = scores.compare_unread(cell.delivery, refusal, cell.choice, self._now())
             else:
-                is_to_send = scores.compare(cell.delivery, entries.get(cell.sub), cell.choice, self._now())
+                is_to_send = scores.compare(cell.delivery, entries.get(cell.sub), cell.choice, self._now(), has_strays)
             if is_to_send:
                 to_send.append(cell)
             else:
@@ -324,6 +328,12 @@ class _Round:
                 self._planned(cell.delivery.retry)
         lti_state.write_deliveries(self._book, column, settled)
         return to_send
+
+    def _has_strays(self, column: Column, entries: dict[str, Entry]) -> bool:
+        """Return whether a column has a result that is no active learner's, and that the hub has not read back."""
+        learners = {one.sub for one in lti_state.read_members(self._book).values() if one.membership.can_get_marks}
+        others = entries.keys() - learners
+        return any(entries[sub] != lti_state.read_delivery(self._book, column, sub).confirmed_as for sub in others)
 
     def _read_column(self, column: Column) -> tuple[dict[str, Entry], str]:
         """Return a column's entries, or else why the platform refuses to show them. Raises ServiceError."""
@@ -340,7 +350,7 @@ class _Round:
         assert mark is not None
         # A request with another mark may still be on its way.
         is_first = delivery.state is not State.UNREADABLE and delivery.attempts in ([], [mark])
-        is_empty = is_first and (there is None or there.score is None)
+        is_empty = is_first and (there.score is None if there else delivery.forced != mark)
         is_new_work = mark.submitted not in (None, delivery.submitted)
         earlier = delivery.attempts
         scores.begin_attempt(delivery, self._now())

@@ -70,6 +70,11 @@ class ListedMember(Struct):
     family_name: str | None = None
     email: str | None = None
 
+    @property
+    def is_active(self) -> bool:
+        """Whether the enrolment is neither inactive nor deleted."""
+        return (self.status or "Active").casefold() == "active"
+
 
 class _MembersPage(Struct):
     members: list[ListedMember]

@@ -43,7 +43,7 @@ def test_each_learner_on_the_hub_gets_a_copy_of_the_course(tmp_path, monkeypatch
     started = []
     monkeypatch.setitem(sys.modules, "jupyterhub.singleuser", SimpleNamespace(main=lambda: started.append(sys.argv)))
     monkeypatch.setattr(sys, "argv", [*config.Spawner.cmd[3:], *config.Spawner.args])
-    monkeypatch.setattr(os, "environ", dict(os.environ))
+    monkeypatch.setattr(os, "environ", dict(os.environ, HOME=str(tmp_path)))
     monkeypatch.chdir(tmp_path)
     hub.main()
     assert started == [[hub.__name__, *config.Spawner.args]]

@@ -40,6 +40,8 @@ c.JupyterHub.authenticator_class = "dummy"
 c.DummyAuthenticator.password = "{token}"
 c.JupyterHub.spawner_class = "simple"
 c.SimpleLocalProcessSpawner.home_dir_template = "{folder}/home/{{username}}"
+import os
+c.Spawner.pre_spawn_hook = lambda spawner: os.makedirs(spawner.home_dir, 0o700, exist_ok=True)
 c.Spawner.env_keep = ["PATH", "PYTHONPATH", "JUPYTER_PATH"]
 c.Spawner.start_timeout = c.Spawner.http_timeout = 300
 c.Spawner.args += [

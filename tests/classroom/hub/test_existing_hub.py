@@ -4,6 +4,7 @@ import asyncio
 import json
 import socket
 import sys
+import time
 from contextlib import closing
 from pathlib import Path
 
@@ -59,7 +60,7 @@ class ExistingHub(RealHub):
 
     def start_server(self, login) -> Path:
         """Start a user's server, and return its root folder."""
-        (root := self.folder / "notebooks" / login).mkdir(parents=True)
+        (root := self.folder / "notebooks" / login).mkdir(0o700, parents=True)
         self.request("POST", f"hub/api/users/{login}/server")
         assert '"ready": true' in self.request("GET", f"hub/api/users/{login}/server/progress").text, self.log()
         return root
@@ -99,6 +100,21 @@ def test_a_learner_of_the_group_gets_the_course_and_hands_in(hub):
     assert hub.log_in("outsider").get(hub.pages).status_code == 403
     # The port is still free on 127.0.0.1, so the service listens only on its own address.
     socket.create_server(("127.0.0.1", hub.service_port)).close()
+
+
+@pytest.mark.parametrize("kind", ["home", "notebooks"])
+def test_no_server_of_the_class_starts_in_a_folder_that_others_can_read(hub, kind):
+    folders = {name: hub.folder / name / "learner-02" for name in ("home", "notebooks")}
+    for name, folder in folders.items():
+        folder.mkdir(parents=True, exist_ok=True)
+        folder.chmod(0o755 if name == kind else 0o700)
+    hub.request("POST", "hub/api/users/learner-02/server")
+    deadline = time.monotonic() + 200
+    while f"run `chmod 700 {folders[kind]}`" not in hub.log():
+        assert time.monotonic() < deadline and not (folders["notebooks"] / COPY).exists(), hub.log()
+        time.sleep(0.2)
+    assert '"failed": true' in hub.request("GET", "hub/api/users/learner-02/server/progress").text
+    assert list(folders["notebooks"].iterdir()) == []
 
 
 def test_the_server_of_another_user_stays_unchanged(hub):

@@ -50,7 +50,10 @@ def test_the_copy_is_private_and_follows_the_course(run, data, tmp_path):
 
 def test_the_bundled_course_has_checks_and_no_assignments(run, data, tmp_path):
     run(write_course(tmp_path / "course"))
-    assert "course.toml was removed" in run(None, "--with-checks")
+    assert "would remove the hub's assignments" in run(None, "--with-checks", code=1)
+    assert {path.name: path.read_text() for path in (data / "checks").iterdir()} == {"course.toml": ASSIGNMENT}
+    (data / "checks/course.toml").unlink()
+    run(None, "--with-checks")
     assert (data / "checks/grading/self-healing/checks.py").is_file() and not (data / "checks/course.toml").exists()
 
 
@@ -74,16 +77,18 @@ def test_an_error_changes_neither_the_course_nor_the_checks(run, data, tmp_path,
     assert list(hidden_checks.installed(data).load()) == ["self-healing"]
 
 
-def test_a_source_that_learners_can_read_is_named(run, monkeypatch):
+def test_a_source_that_learners_can_read_is_refused(run, data, monkeypatch):
     # Only their owner can enter pytest's folders.
     with tempfile.TemporaryDirectory(dir="/tmp") as name:
         course = write_course(Path(name))
         (course / "grading/self-healing").mkdir()
         (course / "grading/self-healing/checks.py").touch()
-        assert "run chmod 700" not in run(course)
         for path in (course, *course.rglob("*")):
             path.chmod(0o755)
-        assert f"{course}: run chmod 700" in run(course)
+        assert f"run `chmod 700 {course}`" in run(course, code=1) and not data.parent.exists()
+        course.chmod(0o700)
+        run(course)
+        course.chmod(0o755)
         monkeypatch.setattr(sources, "installed_solutions", lambda: course)
         monkeypatch.setattr(sources, "bundled_solutions", lambda: course)
         assert "learners could read k8slab-solutions" in run(None, "--with-checks", code=1)

@@ -30,6 +30,7 @@ from tests.classroom.hub.real_hub import COURSE
 
 MOODLE, CANVAS, OPEN_EDX = "Moodle", "Canvas", "Open edX"
 ISSUER, START = "https://lms.example", datetime(2026, 3, 12, tzinfo=UTC).timestamp()
+TEST_USER = "http://purl.imsglobal.org/vocab/lti/system/person#TestUser"
 ROLE = "http://purl.imsglobal.org/vocab/lis/v2/membership#"
 AGS = "https://purl.imsglobal.org/spec/lti-ags/scope/"
 SCOPES = tuple(AGS + name for name in ("lineitem", "result.readonly", "score"))
@@ -80,6 +81,8 @@ class Platform:
         self.members, self.page_size, self.next_link = [], 2, '<{}>; rel="next"'
         self.columns = {1: {"label": "Week 1", "scoreMaximum": 100, "resourceId": NAME, "tag": NAME}}
         self.gradebooks = {1: {}}
+        #: Whether Canvas shows column 1 as Complete/Incomplete, and the present IDs of accounts that it has merged.
+        self.is_pass_fail, self.merged = False, {}
         self.cells, self.scores, self.log, self.faults, self.tokens = self.gradebooks[1], [], [], [], {}
         self.ended = threading.Event()
         self._server = ThreadingHTTPServer(("127.0.0.1", 0), type("Handler", (_Handler,), {"platform": self}))
@@ -104,9 +107,8 @@ class Platform:
 
     def grades(self):
         """Return the percentage of each learner who has a grade."""
-        return {
-            sub: round(100 * one.score / one.maximum, 3) for sub, one in self.cells.items() if one.score is not None
-        }
+        shares = {sub: one.score / one.maximum for sub, one in self.cells.items() if one.score is not None}
+        return {sub: round(100 * (share > 0 if self.is_pass_fail else share), 3) for sub, share in shares.items()}
 
     def answer(self, kind, url, body, token):
         if kind == "token":
@@ -142,7 +144,7 @@ class Platform:
         if self.family == MOODLE and cell.score is None:
             return {"userId": sub}
         return {
-            "userId": sub,
+            "userId": self.merged.get(sub, sub),
             "resultScore": cell.score,
             "resultMaximum": cell.maximum,
             "comment": cell.comment or None,
@@ -225,7 +227,12 @@ def text_of(page):
 
 
 class Hub(Instructor):
-    """A hub's class page and its sender, which works only in `run`, on the platform's clock."""
+    """A hub's class page and its sender, which works only in `run`, on the platform's clock.
+
+    ``grading_type`` is the instructor's answer when Publish asks how a column counts. With None, they give none.
+    """
+
+    grading_type = "points"
 
     def __init__(self, folder, platform):
         self.folder, self.platform, self.data = folder, platform, folder / "data"
@@ -256,16 +263,28 @@ class Hub(Instructor):
             records.Link, id=str(number), assignment=assignment, line_item_url=self.platform.column_url(number)
         )
 
-    def launch(self, sub, name, role=Role.LEARNER):
+    def launch(self, sub, name, role=Role.LEARNER, **more):
         self.platform.now += 1
-        self._record(records.Person, login=login(sub), sub=sub, role=role, name=name)
+        self._record(records.Person, login=login(sub), sub=sub, role=role, name=name, **more)
 
     def run(self, after=0):
         """Let some seconds pass, run a round, and return the kinds of its requests."""
         self.platform.now += after
         start = len(self.platform.log)
         self.site.sender.run_round()
+        if self.grading_type and self.platform.family == CANVAS:
+            for name in self._unanswered():
+                assert self.say_grading_type(self.grading_type, name=name) == ""
+                self.site.sender.run_round()
         return self.platform.log[start:]
+
+    def _unanswered(self):
+        with open_gradebook(self.data) as book:
+            columns = lti_state.read_status(book).columns
+            return [name for name, column in columns.items() if lti_state.grading_type_of(book, column) is None]
+
+    def say_grading_type(self, grading_type, **form):
+        return self.do("publish", "lti-grading-type", grading_type=grading_type, **form)
 
     def give(self, **scores):
         """Grade and publish."""

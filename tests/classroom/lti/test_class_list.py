@@ -15,7 +15,7 @@ from k8slab.classroom.lti.registration import read_registration, write_registrat
 from k8slab.classroom.lti.roles import Role
 from tests.classroom.gradebook.classes import NAME, result
 from tests.classroom.lti.mock_fixtures import family, hub, platform  # noqa: F401
-from tests.classroom.lti.mock_platform import DROP, SCOPES, login, member, text_of
+from tests.classroom.lti.mock_platform import DROP, ROLE, SCOPES, TEST_USER, login, member, text_of
 
 # ruff: noqa: F811
 thorough = pytest.mark.thorough
@@ -138,6 +138,37 @@ def test_a_teacher_whom_the_list_calls_a_learner_is_known_by_their_launch(hub, p
     hub.launch("bob", "Bob", Role.INSTRUCTOR)
     hub.run(1)
     assert names(hub) == expected(ann="Ann", cem="Cem")
+
+
+@pytest.mark.parametrize("marked_in", ["list", "launch", "both"])
+def test_a_test_student_counts_only_if_an_instructor_enrols_it(hub, platform, marked_in):
+    roles = [ROLE + "Learner", *([TEST_USER] if marked_in != "launch" else [])]
+    platform.members.append(member("view", roles=roles))
+    hub.run()
+    hub.enrolled = [login("view")]
+    hub.launch("view", "View", is_test_student=marked_in != "list")
+    assert names(hub) == expected(ann="Ann", bob="Bob", cem="Cem")
+    hub.give(ann=6, view=1)
+    hub.read_again()
+    assert names(hub) == expected(ann="Ann", bob="Bob", cem="Cem") and platform.grades() == {"ann": 60}
+    assert "Learners: 3. Teachers and others: 1. Test students, who are not counted: 1." in text_of(hub.section(""))
+    assert hub.do("person", "withdraw", learner=login("view"), accept="no") == ""
+    hub.publish()
+    hub.read_again()
+    assert platform.grades() == {"ann": 60, "view": 10}
+
+
+@pytest.mark.parametrize(
+    "entry", [{"status": "Inactive"}, {"status": "Deleted"}, {"role": "Mentor"}, {"roles": ["Learner", TEST_USER]}]
+)
+def test_a_user_of_the_hub_or_a_result_does_not_make_a_learner(hub, platform, entry):
+    platform.members += [member("dee", **entry), member("eli", **entry)]
+    hub.launch("dee", "Dee")
+    hub.enrolled = [login("dee")]
+    hub.run(1)
+    hub.give(ann=6, eli=3)
+    hub.run(1)
+    assert names(hub) == expected(ann="Ann", bob="Bob", cem="Cem") and platform.grades() == {"ann": 60}
 
 
 def test_a_merged_row_is_sent_to_its_active_account(hub, platform):

@@ -10,9 +10,12 @@ import jwt
 import pytest
 from msgspec.structs import replace
 
+from k8slab.base.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE
 from k8slab.classroom.lti import records
+from k8slab.classroom.lti.instructors import follow_list
 from k8slab.classroom.lti.logins import login_for
 from k8slab.classroom.lti.registration import read_registration
+from k8slab.classroom.lti.services import ListedMember
 from tests.classroom.hub import real_hub
 from tests.classroom.lti.launching import (
     CLAIM,
@@ -30,6 +33,7 @@ from tests.classroom.lti.launching import (
     Platform,
     new_key,
 )
+from tests.classroom.lti.mock_platform import TEST_USER
 
 pytestmark = pytest.mark.skipif(not real_hub.IS_INSTALLED, reason=real_hub.MISSING)
 
@@ -295,6 +299,34 @@ def test_an_instructors_role_lapses_without_a_launch(hub, browser):
         records.write_record(hub.data, replace(person, time=person.time - timedelta(hours=hours)))
         assert browser.class_page().status_code == status
     assert "from your course again" in text(browser.class_page())
+
+
+def test_a_class_list_ends_the_role_of_an_instructor_whom_it_lacks(hub, browser):
+    browser.launch(sub="former", roles=[INSTRUCTOR])
+    assert browser.class_page().ok
+    listed = {"teacher": [ListedMember("teacher", [INSTRUCTOR])]}
+    follow_list(hub.data, records.read_course(hub.data), listed, time.time())
+    assert browser.class_page().status_code == browser.session.get(f"{hub.pages}export").status_code == 403
+    browser.launch(sub="former", roles=[INSTRUCTOR])
+    assert browser.class_page().ok
+
+
+def test_a_test_student_gets_in_but_is_not_listed_as_missing(hub, browser):
+    assert browser.launch({"name": "Test Student"}, sub="view", roles=[LEARNER, TEST_USER]).status_code == 302
+    browser.launch({"name": "Real Student"}, sub="real")
+    browser.launch(sub="teacher", roles=[INSTRUCTOR])
+    for page in ("exercises/self-healing", "export", "totals", "assignment?name=week-1", "publish?name=week-1"):
+        shown = browser.session.get(hub.pages + page).text
+        assert "Real Student" in shown and "Test Student" not in shown, page
+
+
+def test_a_script_sends_the_form_for_a_columns_grading_type_with_a_token(hub):
+    scopes = {"scopes": [ACCESS_SCOPE, INSTRUCTOR_SCOPE]}
+    headers = {"Authorization": f"token {hub.api('POST', f'users/{real_hub.INSTRUCTOR}/tokens', scopes)['token']}"}
+    url = f"{hub.pages}publish?name=week-1&action=lti-grading-type"
+    with real_hub.new_session() as session:
+        response = session.post(url, {"grading_type": "points"}, headers=headers)
+    assert response.status_code == 400 and "no column in Canvas yet" in response.text
 
 
 def test_a_launch_ends_the_login_of_the_browsers_previous_user(browser):

@@ -106,7 +106,9 @@ def test_an_undone_mark_is_reported_until_it_is_removed_there(hub, platform):
     assert hub.states() == {"Ann": "still there"} and "may still have 5 of 10" in hub.rows()["Ann"][2]
     del platform.cells["ann"]
     hub.check_again()
-    assert hub.states() == {}
+    assert hub.states() == {"Ann": "conflict"} and "cannot find the 5 of 10" in hub.rows()["Ann"][2]
+    assert hub.decide(replace="ann") == "" and hub.states() == {}
+    assert "scores" not in hub.run(1) + hub.check_again() and hub.states() == {}
 
 
 @families(CANVAS)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection
+from contextlib import suppress
 from typing import NamedTuple
 
 from k8slab.classroom.gradebook import lti_state
@@ -13,6 +14,7 @@ from k8slab.classroom.gradebook.lti_state import (
     Column,
     Connection,
     Delivery,
+    GradingType,
     Membership,
     Recipient,
     Retry,
@@ -23,10 +25,12 @@ from k8slab.classroom.gradebook.web import Request, Response
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.definitions import find_definition
+from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.errors import K8sLabError
 
 #: The states in the order of the table: first those that need the instructor.
 _ORDER = (
+    State.WITHHELD,
     *UNDECIDED,
     State.REFUSED,
     State.LEFT_THERE,
@@ -56,10 +60,14 @@ class Row(NamedTuple):
 
 
 class Sending(NamedTuple):
-    """What the page shows of an assignment. ``obstacle`` keeps all of its marks from being sent."""
+    """What the page shows of an assignment. ``obstacle`` keeps all of its marks from being sent.
+
+    ``grading_type`` is None while the page has to ask for it.
+    """
 
     name: str
     column: Column | None
+    grading_type: GradingType | None
     offered: list[Column]
     rows: list[Row]
     obstacle: Retry | None
@@ -80,7 +88,9 @@ class Sending(NamedTuple):
     @property
     def is_busy(self) -> bool:
         """Whether the sender will change something without the instructor."""
-        is_planned = any(one.delivery.retry.due for one in self.rows if not one.why_not)
+        is_planned = any(
+            one.delivery.retry.due for one in self.rows if not one.why_not and one.state is not State.WITHHELD
+        )
         return self.is_looking or is_planned or State.WAITING in self.counts
 
 
@@ -115,12 +125,13 @@ def sending_of(request: Request) -> Sending | None:
     definition, status = find_definition(book, request.text("name")), lti_state.read_status(book)
     name = definition.assignment.name
     offered, column = status.offered.get(name, []), lti_state.column_of(book, status, name)
-    found = (_row(request, name, column, one) for one in lti_state.recipients(book, definition))
+    found = (_row(request, name, column, one) for one in lti_state.recipients(book, definition, column))
     rows = sorted(filter(None, found), key=lambda one: (_ORDER.index(one.state), (one.name or one.learner).casefold()))
     obstacles = status.pause, status.reading.get(name, Retry()), status.finding_columns
     obstacle = next((one for one in obstacles if one.problem), None)
     is_looking = status.is_launched and (is_working or (name not in status.offered and not obstacle))
-    return Sending(name, column, offered, rows, obstacle, status.is_launched, is_looking, lti_state.read_members(book))
+    grading_type, members = lti_state.grading_type_of(book, column), lti_state.read_members(book)
+    return Sending(name, column, grading_type, offered, rows, obstacle, status.is_launched, is_looking, members)
 
 
 def _row(request: Request, name: str, column: Column | None, one: Recipient) -> Row | None:
@@ -128,17 +139,24 @@ def _row(request: Request, name: str, column: Column | None, one: Recipient) -> 
     book, why_not = request.book, one.why_not
     delivery = lti_state.read_delivery(book, column, one.sub) if column else Delivery()
     published = book.get(values.PUBLISHED, Key(name, one.learner))
+    choice = book.get(CHOICE, lti_state.choice_key(name, one.learner, column)) if column else None
     if one.mark is None:
-        if not (published or delivery.may_be_there):
+        is_missing = delivery.mark is None and delivery.state is State.CONFLICT
+        if delivery.may_be_there and not (is_missing and choice == delivery.replace_token):
+            state = State.CONFLICT if is_missing else State.LEFT_THERE
+        elif published:
+            state = State.NOT_SENT
+        else:
             return None
-        state = State.LEFT_THERE if delivery.may_be_there else State.NOT_SENT
     elif column is None:
         state, why_not = State.NOT_SENT, "the assignment has no column yet"
+    elif one.is_withheld:
+        state = State.WITHHELD
     elif (delivery.mark, delivery.request) != (one.mark, lti_state.requests_for(book, name)):
         state = State.WAITING
     elif delivery.state in UNDECIDED:
         choices = {delivery.replace_token: State.WAITING, delivery.keep_token: State.KEPT}
-        state = choices.get(book.get(CHOICE, lti_state.choice_key(name, one.learner, column)) or "", delivery.state)
+        state = choices.get(choice or "", delivery.state)
     else:
         state = delivery.state
     return Row(one.learner, request.learners.get(one.learner, ""), published, state, delivery, why_not)
@@ -171,7 +189,10 @@ def read_again(request: Request) -> Response:
 
 
 def decide(request: Request) -> Response:
-    """Keep or replace the entries that the form showed, for one learner or for all in conflict."""
+    """Keep or replace the entries that the form showed, for one learner or for all in conflict.
+
+    For a learner who now gets no mark, `replace` only dismisses the conflict.
+    """
     connection, sending = _connection(request), sending_of(request)
     assert sending is not None
     is_kept, learner = bool(request.text("keep")), request.text("keep") or request.text("replace")
@@ -182,9 +203,8 @@ def decide(request: Request) -> Response:
             raise K8sLabError("a grade or a mark has changed since you opened the page: look at the table again")
     whom = rows[learners[0]].name or learners[0] if len(learners) == 1 else f"{len(learners)} learners"
     title = find_definition(request.book, sending.name).assignment.title
-    with request.change(
-        f"Chose to {'keep' if is_kept else 'replace'} the learning system's grade of {whom} in {title}"
-    ):
+    verb = "keep" if is_kept else "replace" if all(rows[one].delivery.mark for one in learners) else "leave"
+    with request.change(f"Chose to {verb} the learning system's grade of {whom} in {title}"):
         for one in learners:
             assert sending.column is not None
             token = rows[one].delivery.keep_token if is_kept else rows[one].delivery.replace_token
@@ -205,6 +225,35 @@ def choose_column(request: Request) -> Response:
         request.book.put(lti_state.CHOSEN_COLUMN, Key(sending.name), column.url)
     connection.wake()
     return request.redirect("publish", name=sending.name)
+
+
+def set_grading_type(request: Request) -> Response:
+    """Store how the assignment's column counts, which releases its partial marks."""
+    connection, sending = _connection(request), sending_of(request)
+    assert sending is not None
+    if sending.column is None or not sending.column.is_canvas:
+        raise K8sLabError("this assignment has no column in Canvas yet: link it in your course, and open that link")
+    if request.text("line-item") not in ("", sending.column.url):
+        raise K8sLabError("the assignment has another column since you opened the page: answer for that one")
+    grading_type = _grading_type_in(request)
+    how = "in points" if grading_type.pass_percent is None else f"as complete from {grading_type.pass_percent:g}%"
+    with request.change(f"Said that Canvas's column {sending.column.label} counts {how}"):
+        request.book.put(lti_state.GRADING_TYPE, Key(item=sending.column.url), grading_type)
+    connection.wake()
+    return _back(request, sending.name)
+
+
+def _grading_type_in(request: Request) -> GradingType:
+    """Return the form's answer. Raises K8sLabError."""
+    if request.text("grading_type") == "points":
+        return GradingType()
+    if request.text("grading_type") != "pass_fail":
+        raise K8sLabError("say how the column counts: grading_type must be points or pass_fail")
+    with suppress(K8sLabError):
+        percent = read_points(request.text("pass_percent").removesuffix("%"), "the pass mark")
+        if percent is not None and 0 < percent <= 100:
+            return GradingType(percent)
+    raise K8sLabError("Complete/Incomplete needs a pass mark: give a percentage above 0 and up to 100, such as 60")
 
 
 def _back(request: Request, name: str) -> Response:
