@@ -97,6 +97,16 @@ def test_an_instructor_follows_the_sending_and_decides_by_keyboard(chromium, hub
         hub.run(1)
         expect(summary).to_contain_text("Kept: 1. Sent and read back: 4.")
 
+        platform.merged |= {"cem": "other-1", "dee": "other-2"}
+        assert hub.do("person", "withdraw", learner=login("cem"), accept="yes") == ""
+        press("Check again")
+        hub.run(1)
+        expect(summary).to_contain_text("Conflict: 2.")
+        page.get_by_text("The column counts in points").press("Enter")
+        shot(page, f"lti-missing-{scheme}")
+        press("Dismiss the conflict of Learner <i>Ç</i>")
+        expect(summary).to_contain_text("Conflict: 1.")
+
         page.goto(address)
         platform.members[-2:] = [member("fay", "Learner F")]
         press("Read again")

@@ -28,7 +28,7 @@ class ApiHandler(Handler):
 
     async def prepare(self) -> None:
         """Refuse a request without a token."""
-        if not self.request.headers.get("Authorization") or "Cookie" in self.request.headers:
+        if not self.has_only_token:
             raise Refused(403, "send a token of the hub, and no cookie")
         await super().prepare()
 

@@ -35,6 +35,16 @@ class Handler(HubOAuthenticated, web.RequestHandler):
         """The request's connection."""
         return cast(HTTP1Connection, self.request.connection)
 
+    @property
+    def has_only_token(self) -> bool:
+        """Whether the request has a token in its header and no cookie, so that no other site can have sent it."""
+        return bool(self.request.headers.get("Authorization")) and "Cookie" not in self.request.headers
+
+    def check_xsrf_cookie(self) -> None:
+        """Require an XSRF token of browsers, but not of a script that sends a token of the hub."""
+        if not self.has_only_token:
+            super().check_xsrf_cookie()
+
     def set_default_headers(self) -> None:
         """Keep answers out of caches, and stop browsers from guessing their type."""
         self.set_header("Cache-Control", "no-store")

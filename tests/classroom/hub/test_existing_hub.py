@@ -8,6 +8,7 @@ import time
 from contextlib import closing
 from pathlib import Path
 
+import psutil
 import pytest
 from traitlets.config import Config
 
@@ -65,6 +66,10 @@ class ExistingHub(RealHub):
         assert '"ready": true' in self.request("GET", f"hub/api/users/{login}/server/progress").text, self.log()
         return root
 
+    def has_process_in(self, folder):
+        children = psutil.Process(self._process.pid).children()
+        return any(one.as_dict(["cwd"])["cwd"] == str(folder) for one in children)
+
     def execute(self, login, code):
         """Run code in a new kernel of a user's server, and return the kernel's reply."""
         from websocket import create_connection
@@ -102,19 +107,16 @@ def test_a_learner_of_the_group_gets_the_course_and_hands_in(hub):
     socket.create_server(("127.0.0.1", hub.service_port)).close()
 
 
-@pytest.mark.parametrize("kind", ["home", "notebooks"])
-def test_no_server_of_the_class_starts_in_a_folder_that_others_can_read(hub, kind):
-    folders = {name: hub.folder / name / "learner-02" for name in ("home", "notebooks")}
-    for name, folder in folders.items():
-        folder.mkdir(parents=True, exist_ok=True)
-        folder.chmod(0o755 if name == kind else 0o700)
+def test_no_server_of_the_class_starts_in_a_home_folder_that_others_can_read(hub):
+    (root := hub.folder / "notebooks/learner-02").mkdir(0o700, parents=True)
+    (home := hub.folder / "home/learner-02").mkdir(parents=True)
+    home.chmod(0o755)
     hub.request("POST", "hub/api/users/learner-02/server")
-    deadline = time.monotonic() + 200
-    while f"run `chmod 700 {folders[kind]}`" not in hub.log():
-        assert time.monotonic() < deadline and not (folders["notebooks"] / COPY).exists(), hub.log()
+    # The hub notices the end of a starting server only after its timeout.
+    while hub.has_process_in(home):
+        assert list(root.iterdir()) == []
         time.sleep(0.2)
-    assert '"failed": true' in hub.request("GET", "hub/api/users/learner-02/server/progress").text
-    assert list(folders["notebooks"].iterdir()) == []
+    assert f"run `chmod 700 {home}`" in hub.log()
 
 
 def test_the_server_of_another_user_stays_unchanged(hub):

@@ -10,7 +10,6 @@ import jwt
 import pytest
 from msgspec.structs import replace
 
-from k8slab.base.hub_client.protocol import ACCESS_SCOPE, INSTRUCTOR_SCOPE
 from k8slab.classroom.lti import records
 from k8slab.classroom.lti.instructors import follow_list
 from k8slab.classroom.lti.logins import login_for
@@ -320,13 +319,18 @@ def test_a_test_student_gets_in_but_is_not_listed_as_missing(hub, browser):
         assert "Real Student" in shown and "Test Student" not in shown, page
 
 
-def test_a_script_sends_the_form_for_a_columns_grading_type_with_a_token(hub):
-    scopes = {"scopes": [ACCESS_SCOPE, INSTRUCTOR_SCOPE]}
-    headers = {"Authorization": f"token {hub.api('POST', f'users/{real_hub.INSTRUCTOR}/tokens', scopes)['token']}"}
-    url = f"{hub.pages}publish?name=week-1&action=lti-grading-type"
-    with real_hub.new_session() as session:
-        response = session.post(url, {"grading_type": "points"}, headers=headers)
+def test_a_script_sends_the_form_for_a_columns_grading_type_with_a_token(hub, browser):
+    browser.launch(sub="teacher", roles=[INSTRUCTOR])
+    login = login_for(hub.platform.url, "teacher")
+
+    def send(token, session):
+        url, headers = f"{hub.pages}publish?name=week-1&action=lti-grading-type", {"Authorization": f"token {token}"}
+        return session.post(url, {"grading_type": "points"}, headers=headers)
+
+    response = send(hub.token(login, "inherit"), real_hub.new_session())
     assert response.status_code == 400 and "no column in Canvas yet" in response.text
+    assert send(hub.token(login), real_hub.new_session()).status_code == 403
+    assert browser.class_page().ok and send("wrong", browser.session).status_code == 403
 
 
 def test_a_launch_ends_the_login_of_the_browsers_previous_user(browser):
