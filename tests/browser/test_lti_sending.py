@@ -68,7 +68,7 @@ def test_an_instructor_follows_the_sending_and_decides_by_keyboard(chromium, hub
         shot(page, f"lti-before-{scheme}")
         press("Publish")
         summary = page.locator("#lti [data-summary]")
-        expect(summary).to_contain_text("Withheld: 5.")
+        expect(summary).to_contain_text("Needs your answer: 5.")
         shot(page, f"lti-withheld-{scheme}")
         assert accessibility(page.locator("main")) == []
         page.get_by_role("radio", name="Complete/Incomplete").press("Space")

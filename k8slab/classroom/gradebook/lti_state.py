@@ -135,7 +135,7 @@ class State(StrEnum):
     KEPT = "kept"
     NOT_SENT = "not sent"
     LEFT_THERE = "still there"
-    WITHHELD = "withheld"
+    WITHHELD = "needs your answer"
 
 
 #: The states in which a mark is sent only if an instructor says so.

@@ -9,7 +9,7 @@ from tests.classroom.lti.mock_fixtures import hub, platform  # noqa: F401
 from tests.classroom.lti.mock_platform import CANVAS, member
 
 # ruff: noqa: F811
-SENT = "sent and read back"
+SENT, WITHHELD = "sent and read back", "needs your answer"
 
 
 @pytest.fixture
@@ -25,7 +25,7 @@ def test_a_partial_mark_waits_for_the_grading_type_and_then_follows_the_pass_mar
     hub.restart()
     hub.check_again()
     assert platform.grades() == {"bob": 0, "cem": 100} and "data-follow" not in hub.section()
-    assert hub.states() == {"Ann": "withheld", "Bob": SENT, "Cem": SENT, "Dee": "withheld"}
+    assert hub.states() == {"Ann": WITHHELD, "Bob": SENT, "Cem": SENT, "Dee": WITHHELD}
     assert hub.say_grading_type("pass_fail", pass_percent="60%") == ""
     assert hub.run(1).count("scores") == 2
     assert platform.grades() == {"ann": 0, "bob": 0, "cem": 100, "dee": 100} and set(hub.states().values()) == {SENT}
@@ -48,7 +48,7 @@ def test_an_answer_is_for_one_column(hub, platform):
     hub.give(ann=1)
     hub.run()
     hub.grading_type, platform.columns = None, {2: platform.columns[1]}
-    assert "scores" not in hub.check_again() and hub.states() == {"Ann": "withheld"}
+    assert "scores" not in hub.check_again() and hub.states() == {"Ann": WITHHELD}
     assert "another column" in hub.say_grading_type("points", **{"line-item": platform.column_url(1)})
 
 
