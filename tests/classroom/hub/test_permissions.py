@@ -80,7 +80,8 @@ def start(authenticator, login, mode=0):
     except Exception as error:
         print("refused" if f"chmod 700 {sys.argv[1]}/home/{login}" in error.jupyterhub_message else error)
 
-local, lti = LocalAccounts(add_user_cmd=["/usr/sbin/useradd", "-mU", "-K", "UMASK=022"]), LtiAccounts(course=sys.argv[1] + "/course")
+local = LocalAccounts(add_user_cmd=["/usr/sbin/useradd", "-mU", "-K", "UMASK=022"])
+lti = LtiAccounts(course=sys.argv[1] + "/course")
 local.add_system_user(SimpleNamespace(name="learner1"))
 start(local, "learner1")
 start(local, "learner1", 0o755)
