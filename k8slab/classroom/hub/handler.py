@@ -21,7 +21,7 @@ class Handler(HubOAuthenticated, web.RequestHandler):
 
     login = ""
     is_instructor = False
-    #: Whether the hub knows the user as an instructor, but no recent launch from the learning system confirms that.
+    #: Whether the hub knows the user as an instructor, but the learning system no longer confirms that.
     has_lapsed_role = False
 
     @property
@@ -34,6 +34,16 @@ class Handler(HubOAuthenticated, web.RequestHandler):
     def connection(self) -> HTTP1Connection:
         """The request's connection."""
         return cast(HTTP1Connection, self.request.connection)
+
+    @property
+    def has_only_token(self) -> bool:
+        """Whether the request has a token in its header and no cookie, so that no other site can have sent it."""
+        return bool(self.request.headers.get("Authorization")) and "Cookie" not in self.request.headers
+
+    def check_xsrf_cookie(self) -> None:
+        """Require an XSRF token of browsers, but not of a script that sends a token of the hub."""
+        if not self.has_only_token:
+            super().check_xsrf_cookie()
 
     def set_default_headers(self) -> None:
         """Keep answers out of caches, and stop browsers from guessing their type."""

@@ -4,9 +4,11 @@ import asyncio
 import json
 import socket
 import sys
+import time
 from contextlib import closing
 from pathlib import Path
 
+import psutil
 import pytest
 from traitlets.config import Config
 
@@ -59,10 +61,14 @@ class ExistingHub(RealHub):
 
     def start_server(self, login) -> Path:
         """Start a user's server, and return its root folder."""
-        (root := self.folder / "notebooks" / login).mkdir(parents=True)
+        (root := self.folder / "notebooks" / login).mkdir(0o700, parents=True)
         self.request("POST", f"hub/api/users/{login}/server")
         assert '"ready": true' in self.request("GET", f"hub/api/users/{login}/server/progress").text, self.log()
         return root
+
+    def has_process_in(self, folder):
+        children = psutil.Process(self._process.pid).children()
+        return any(one.as_dict(["cwd"])["cwd"] == str(folder) for one in children)
 
     def execute(self, login, code):
         """Run code in a new kernel of a user's server, and return the kernel's reply."""
@@ -99,6 +105,18 @@ def test_a_learner_of_the_group_gets_the_course_and_hands_in(hub):
     assert hub.log_in("outsider").get(hub.pages).status_code == 403
     # The port is still free on 127.0.0.1, so the service listens only on its own address.
     socket.create_server(("127.0.0.1", hub.service_port)).close()
+
+
+def test_no_server_of_the_class_starts_in_a_home_folder_that_others_can_read(hub):
+    (root := hub.folder / "notebooks/learner-02").mkdir(0o700, parents=True)
+    (home := hub.folder / "home/learner-02").mkdir(parents=True)
+    home.chmod(0o755)
+    hub.request("POST", "hub/api/users/learner-02/server")
+    # The hub notices the end of a starting server only after its timeout.
+    while hub.has_process_in(home):
+        assert list(root.iterdir()) == []
+        time.sleep(0.2)
+    assert f"run `chmod 700 {home}`" in hub.log()
 
 
 def test_the_server_of_another_user_stays_unchanged(hub):
