@@ -100,7 +100,6 @@ class Home extends Widget {
     if (!this.course) return;
     await chooseTrack(this.contents, this.course, name);
     await this.refresh();
-    this.node.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus();
   }
 
   /** Read the records and draw them. Returns whether the folder has an outline. */
