@@ -10,6 +10,8 @@ const EXTENSION = resolve("../k8slab/kernel/settings/labextensions/k8slab");
 const manifest = JSON.parse(readFileSync("package.json", "utf8"));
 const { THEME_COLOURS, FAULT_LABELS } = process.env;
 if (!THEME_COLOURS || !FAULT_LABELS) throw new Error("The constants are not set. Run `python frontend/build.py`.");
+// The bundler would replace `import.meta.url` with the module's path on this machine, which often has the builder's login.
+const constants = { THEME_COLOURS, FAULT_LABELS, "import.meta.url": "globalThis.location.href" };
 
 /** @type {import("@rspack/core").Configuration} */
 const common = {
@@ -43,7 +45,7 @@ const widgets = {
     clean: true,
   },
   optimization: { splitChunks: false },
-  plugins: [new rspack.DefinePlugin({ THEME_COLOURS, FAULT_LABELS })],
+  plugins: [new rspack.DefinePlugin(constants)],
 };
 
 // JupyterLab provides these packages to its extensions, which must not bring a second copy.
@@ -57,7 +59,7 @@ const extension = {
   entry: {},
   output: { path: `${EXTENSION}/static`, filename: "[name].[contenthash].js", publicPath: "auto", clean: true },
   plugins: [
-    new rspack.DefinePlugin({ THEME_COLOURS, FAULT_LABELS }),
+    new rspack.DefinePlugin(constants),
     new rspack.container.ModuleFederationPluginV1({
       name: "k8slab",
       library: { type: "var", name: ["_JUPYTERLAB", "k8slab"] },

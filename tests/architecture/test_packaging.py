@@ -13,7 +13,8 @@ from packaging.utils import canonicalize_name
 from packaging.version import Version
 
 import k8slab
-from k8slab.kernel import install
+from k8slab.kernel import install, launch
+from k8slab.widgets import frontend_bundles
 
 ROOT = Path(__file__).parents[2]
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
@@ -50,3 +51,10 @@ def test_jupyterlab_has_the_major_version_that_the_extension_is_built_for():
 
 def test_the_wheels_kernel_is_the_one_that_the_command_installs():
     assert install.SPEC.items() <= json.loads((install.FOLDER / "kernel.json").read_bytes()).items()
+
+
+def test_the_built_front_end_names_no_folder_of_the_builder():
+    files = [*frontend_bundles.BUNDLES.iterdir(), *(launch.SETTINGS / "labextensions").rglob("*.js")]
+    assert any(path.name.startswith("remoteEntry.") for path in files)
+    texts = {path.name: path.read_text(encoding="utf-8") for path in files}
+    assert [name for name, text in texts.items() if "file:///" in text or ROOT.as_posix() + "/" in text] == []

@@ -81,6 +81,16 @@ def test_only_the_solutions_wheel_has_solutions(built):
     assert {"exercises/quota/exercise.ipynb", "grading/quota/checks.py", "grading/quota/wrong.yaml"} <= found
 
 
+def test_no_built_file_names_a_folder_of_this_machine(built):
+    source, wheel, solutions = built
+    # The front end may have been built in another checkout.
+    folders = re.compile(
+        b"|".join([rb"file:///[^\"']+/node_modules/", *(re.escape(bytes(one)) for one in (ROOT, source))])
+    )
+    for place in (source, wheel, solutions):
+        assert [name for name, data in files_in(place).items() if folders.search(data)] == []
+
+
 @pytest.fixture(scope="module")
 def prefix(built, tmp_path_factory):
     """A virtual environment with the wheel."""
