@@ -4,9 +4,10 @@ import base64
 import json
 import os
 import socket
+import ssl
 import sys
 import threading
-from contextlib import closing
+from contextlib import closing, contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -16,6 +17,7 @@ import yaml
 pytest.importorskip("httpx2")
 
 from k8slab import Lab
+from k8slab.base.pki.serving import serving
 from k8slab.notebook.lab.real_cluster import transport
 from k8slab.notebook.lab.real_cluster.inventory import RealClusterError
 from k8slab.notebook.lab.real_cluster.opening import connect
@@ -51,6 +53,8 @@ class Handler(BaseHTTPRequestHandler):
             self.send_response(code)
             if wait is not None:
                 self.send_header("Retry-After", wait)
+            if self.server.location:
+                self.send_header("Location", self.server.location)
             self.end_headers()
             self.wfile.write(b'{"metadata": {"resourceVersion": "1"}, "items": []}')
 
@@ -60,9 +64,27 @@ class Handler(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def server():
+    with listening() as server:
+        yield server
+
+
+@pytest.fixture
+def secure(tmp_path):
+    issued, context = serving(1, ["localhost"], 0), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    (tmp_path / "server.pem").write_text(issued.certificate + issued.key)
+    context.load_cert_chain(tmp_path / "server.pem")
+    with listening(context) as server:
+        server.cluster = {"server": server.url, "insecure-skip-tls-verify": True}
+        yield server
+
+
+@contextmanager
+def listening(tls=None):
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        server.script, server.seen, server.tunnels = [], [], []
-        server.url = f"http://127.0.0.1:{server.server_port}"
+        server.script, server.seen, server.tunnels, server.location = [], [], [], ""
+        server.url = f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}"
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         yield server
         server.shutdown()
@@ -108,24 +130,68 @@ def test_requests_are_repeated_as_in_client_go(server, tmp_path, monkeypatch, sc
     assert len(server.seen) == requests
 
 
-def test_a_list_of_kubeconfigs_is_merged_and_paths_are_relative_to_their_file(server, tmp_path):
+def test_a_list_of_kubeconfigs_is_merged_and_paths_are_relative_to_their_file(secure, tmp_path):
     (tmp_path / "more").mkdir()
     (tmp_path / "more/token").write_text("from-file\n")
     (tmp_path / "empty").touch()
-    first = write(tmp_path / "first", {"server": server.url.removeprefix("http://")}, users=None, contexts=None)
+    first = write(tmp_path / "first", secure.cluster, users=None, contexts=None)
     user = {"tokenFile": "token", "as": "a", "as-uid": "7", "as-user-extra": {"a.io/b": ["c"]}}
     second = write(tmp_path / "more/second", {"server": "unused"}, user)
     listed = os.pathsep.join([str(tmp_path / "absent"), "", str(tmp_path / "empty"), first, second])
     connect(listed, "x", None).close()
-    assert tokens(server) == ["Bearer from-file"]
-    assert (server.seen[0]["Impersonate-Uid"], server.seen[0]["Impersonate-Extra-a.io%2Fb"]) == ("7", "c")
+    assert tokens(secure) == ["Bearer from-file"]
+    assert (secure.seen[0]["Impersonate-Uid"], secure.seen[0]["Impersonate-Extra-a.io%2Fb"]) == ("7", "c")
 
 
-def test_empty_fields_count_as_absent(server, tmp_path):
-    cluster = {"server": server.url, "proxy-url": "", "certificate-authority": "", "tls-server-name": None}
+def test_empty_fields_count_as_absent(secure, tmp_path):
+    cluster = secure.cluster | {"proxy-url": "", "certificate-authority": "", "tls-server-name": None}
     user = {"token": "", "tokenFile": "", "client-key": "", "auth-provider": None} | plugin(tmp_path, {"token": "t"})
     connect(write(tmp_path / "config", cluster, user), "x", None).close()
-    assert tokens(server) == ["Bearer t"]
+    assert tokens(secure) == ["Bearer t"]
+
+
+@pytest.mark.parametrize("scheme", ["http://", "HTTP://", ""])
+@pytest.mark.parametrize(
+    "user",
+    [
+        {"token": "t"},
+        {"tokenFile": "absent"},
+        {"username": "a", "password": "b"},
+        {"auth-provider": {"name": "oidc", "config": {"id-token": "t"}}},
+        {"exec": {"apiVersion": VERSION, "command": "./absent"}},
+    ],
+)
+def test_no_credential_is_read_or_sent_without_tls(server, tmp_path, capsys, scheme, user):
+    """kubectl 1.33 sent only the impersonation headers for these users, whatever the cluster's TLS settings were."""
+    cluster = {"server": server.url.replace("http://", scheme), "insecure-skip-tls-verify": True}
+    connect(write(tmp_path / "config", cluster, user | {"as": "other"}), "x", None).close()
+    assert (tokens(server), server.seen[0]["Impersonate-User"]) == ([None], "other")
+    assert "credentials are not sent" in capsys.readouterr().out
+
+
+def test_a_redirect_does_not_take_the_token_to_a_server_without_tls(secure, server, tmp_path):
+    secure.script, secure.location = [(308, None)], server.url
+    with pytest.raises(RealClusterError, match="308"):
+        connect(write(tmp_path / "config", secure.cluster, {"token": "t"}), "x", None)
+    assert (tokens(secure), server.seen) == (["Bearer t"], [])
+
+
+def test_a_stopped_mirror_sends_no_further_request(secure, tmp_path):
+    secure.socket.listen(64)  # All watches connect at once.
+    earlier = set(threading.enumerate())
+    Lab.watch(write(tmp_path / "config", secure.cluster, {"token": "t"}), context="x").stop()
+    count = len(secure.seen)
+    for thread in set(threading.enumerate()) - earlier:
+        thread.join()
+    assert len(secure.seen) == count
+
+
+def test_no_message_has_the_password_in_a_servers_url(server, tmp_path, capsys):
+    server.script += [(400, None)]
+    cluster = {"server": server.url.replace("//", "//admin:private-4711@")}
+    with pytest.raises(RealClusterError, match=f"at {server.url} answered"):
+        connect(write(tmp_path / "config", cluster), "x", None)
+    assert capsys.readouterr().out == f"Connecting to {server.url} (context x), read-only.\n"
 
 
 def test_a_socks_proxy_is_used(server, tmp_path):
@@ -142,12 +208,12 @@ def test_the_proxy_of_the_environment(monkeypatch):
     assert [transport.environment_proxy(f"https://{host}") for host in hosts] == [None] * 4 + ["http://proxy.test:3128"]
 
 
-def test_a_plugin_runs_again_when_its_token_is_rejected_or_has_expired(server, tmp_path):
-    server.script += [(401, None)]
-    connect(write(tmp_path / "a", {"server": server.url}, plugin(tmp_path, {"token": "RUN"})), "x", None).close()
+def test_a_plugin_runs_again_when_its_token_is_rejected_or_has_expired(secure, tmp_path):
+    secure.script += [(401, None)]
+    connect(write(tmp_path / "a", secure.cluster, plugin(tmp_path, {"token": "RUN"})), "x", None).close()
     expired = plugin(tmp_path, {"token": "RUN", "expirationTimestamp": "2001-01-01T00:00:00Z"})
-    connect(write(tmp_path / "b", {"server": server.url}, expired), "x", None).close()
-    assert tokens(server) == ["Bearer 1", "Bearer 2", "Bearer 4"]
+    connect(write(tmp_path / "b", secure.cluster, expired), "x", None).close()
+    assert tokens(secure) == ["Bearer 1", "Bearer 2", "Bearer 4"]
 
 
 @pytest.mark.parametrize(
@@ -159,9 +225,9 @@ def test_a_plugin_runs_again_when_its_token_is_rejected_or_has_expired(server, t
         ({}, {"args": ["-S", "-c", "raise SystemExit('Log in first.')"]}, "exit code 1. Log in first"),
     ],
 )
-def test_a_plugin_that_fails_says_why(server, tmp_path, status, more, error):
+def test_a_plugin_that_fails_says_why(secure, tmp_path, status, more, error):
     with pytest.raises(RealClusterError, match=error):
-        connect(write(tmp_path / "config", {"server": server.url}, plugin(tmp_path, status, **more)), "x", None)
+        connect(write(tmp_path / "config", secure.cluster, plugin(tmp_path, status, **more)), "x", None)
 
 
 @pytest.fixture

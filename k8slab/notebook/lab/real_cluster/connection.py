@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import socket
 from collections.abc import Iterator
 from email.utils import parsedate_to_datetime
@@ -16,14 +17,16 @@ from k8slab.base.i18n import _
 from k8slab.kube.api.core_v1 import Secret
 from k8slab.kube.api.scheme import SCHEME, Resource
 from k8slab.notebook.lab.real_cluster import kubeconfig
+from k8slab.notebook.lab.real_cluster.credentials import CREDENTIAL_FIELDS
 from k8slab.notebook.lab.real_cluster.inventory import MALFORMED, RESOURCES, Inventory, RealClusterError, made_up
-from k8slab.notebook.lab.real_cluster.transport import ERRORS, MAX_RETRIES, Transport, retry_after
+from k8slab.notebook.lab.real_cluster.transport import ERRORS, MAX_RETRIES, Transport, retry_after, uses_tls
 
 PAGE_SIZE = 500
 #: Seconds after which the server ends a watch. One that is silent for longer has lost its connection.
 WATCH_SECONDS = 60
 _TIMEOUT = httpx.Timeout(WATCH_SECONDS + 15, connect=10)
 _FAILURES: tuple[type[Exception], ...] = (*ERRORS, *MALFORMED)
+_USER_INFO = re.compile(r"^(\w+://)?[^/]*@")
 _TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 FORBIDDEN, NOT_FOUND, NOT_ACCEPTABLE, GONE = 403, 404, 406, 410
 
@@ -55,14 +58,17 @@ class Connection:
 
     def _open(self, files: list[kubeconfig.File], context: str | None) -> None:
         self.context, self._default, cluster, user = kubeconfig.choose(files, context)
-        self.server = cluster["server"]
+        # A notebook keeps the messages that name the server, so they leave out a password in its URL.
+        self.server, has_tls = _USER_INFO.sub(r"\1", cluster["server"]), uses_tls(cluster)
         # A file that was passed off as a dump must not run a program or send a local file to a server.
-        if not context and (user.get("exec") or user.get("tokenFile")):
+        if has_tls and not context and (user.get("exec") or user.get("tokenFile")):
             text = _("This kubeconfig runs a program or reads a token file. If you trust it, pass context={context!r}.")
             raise RealClusterError(text.format(context=self.context))
         print(
             _("Connecting to {server} (context {context}), read-only.").format(server=self.server, context=self.context)
         )
+        if not has_tls and not user.keys().isdisjoint(CREDENTIAL_FIELDS):
+            print(_("The server's URL does not start with https://, so your credentials are not sent, as in kubectl."))
         self._http = Transport(cluster, user, _TIMEOUT)
 
     def end_watches(self) -> None:

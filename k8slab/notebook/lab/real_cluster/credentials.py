@@ -19,6 +19,8 @@ from k8slab.notebook.lab.real_cluster.inventory import RealClusterError
 from k8slab.notebook.lab.real_cluster.source import load
 
 _GROUP = "client.authentication.k8s.io"
+#: The fields of a kubeconfig's user that authenticate it.
+CREDENTIAL_FIELDS = ("token", "tokenFile", "username", "exec", "auth-provider", "client-key", "client-key-data")
 #: The fields of a cluster that `provideClusterInfo` passes to a plugin unchanged.
 _CLUSTER_INFO = ("server", "tls-server-name", "insecure-skip-tls-verify", "proxy-url", "disable-compression")
 

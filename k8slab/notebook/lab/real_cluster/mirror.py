@@ -43,6 +43,8 @@ WATCHED = tuple(
 )
 #: Seconds between clock updates, and the minimum and maximum backoff before retrying a watch.
 TICK, FIRST_RETRY, LAST_RETRY = 0.2, 0.5, 8.0
+#: The longest time, in seconds, that `Mirror.stop` waits for the watches to end.
+STOP_WAIT = 5
 #: The members of `Lab` that only read mirrored data. A mirror refuses all others, including any that are added later.
 ALLOWED = frozenset(
     """
@@ -95,12 +97,21 @@ class MirroredCluster(Cluster):
         versions = {resource: self._list(resource) for resource in WATCHED}
         self.forbidden = [resource.plural for resource, version in versions.items() if version is None]
         self._began = time.monotonic()
-        _start(self._keep_time, [_start(self._follow, resource, versions[resource]) for resource in self._seen])
+        self._watches = [_start(self._follow, resource, versions[resource]) for resource in self._seen]
+        _start(self._keep_time, self._watches)
 
     def stop(self) -> None:
         """End the watches."""
         self.stopped.set()
         self.connection.end_watches()
+
+    def wait_for_watches(self) -> None:
+        """Wait until the stopped watches have ended, but at most `STOP_WAIT` seconds for a server that hangs."""
+        with self.gate.lock:
+            watches = self._watches
+        deadline = time.monotonic() + STOP_WAIT
+        for thread in watches:
+            thread.join(max(deadline - time.monotonic(), 0))
 
     def has(self, plural: str) -> bool:
         """Check whether a resource is mirrored."""
@@ -297,6 +308,8 @@ class Mirror(Lab):
     def stop(self) -> None:
         """Disconnect from the cluster. What was mirrored so far can still be viewed."""
         self.cluster.stop()
+        # A watch that is still opening would otherwise send the user's credentials after this call.
+        self.cluster.wait_for_watches()
 
     def __repr__(self) -> str:
         return f"<Mirror of {self.cluster.connection.server}, read-only>"

@@ -35,8 +35,16 @@ def retry_after(response: httpx.Response) -> int | None:
     return int(seconds) if is_temporary and seconds.isdecimal() else None
 
 
+def uses_tls(cluster: dict[str, Any]) -> bool:
+    """Return whether a kubeconfig's cluster uses TLS. For kubectl, a server without a scheme never does."""
+    return str(cluster["server"]).lower().startswith("https://")
+
+
 class Transport:
     """An HTTP client for a cluster and a user of a kubeconfig.
+
+    Like kubectl, it uses the user's credentials only with TLS, and impersonates also without. It follows no redirect,
+    which could take the credentials to another server.
 
     Attributes:
         ending: Set it to end all waits between retries.
@@ -44,14 +52,12 @@ class Transport:
 
     def __init__(self, cluster: dict[str, Any], user: dict[str, Any], timeout: httpx.Timeout) -> None:
         self.ending, self._lock = threading.Event(), threading.Lock()
-        self._authority = pem_of(cluster, "certificate-authority")
+        server = cluster["server"] if "://" in cluster["server"] else f"http://{cluster['server']}"
+        has_tls = uses_tls(cluster)
+        self._authority = pem_of(cluster, "certificate-authority") if has_tls else b""
         self._verifies = not cluster.get("insecure-skip-tls-verify")
-        self._credentials = Credentials(user, cluster)
+        self._credentials = Credentials(user if has_tls else {}, cluster)
         self._extensions = {"sni_hostname": cluster["tls-server-name"]} if "tls-server-name" in cluster else {}
-        server = cluster["server"]
-        if "://" not in server:
-            has_tls = self._authority or not self._verifies or any(key.startswith("client-cert") for key in user)
-            server = f"{'https' if has_tls else 'http'}://{server}"
         proxy = cluster.get("proxy-url") or environment_proxy(server)
         self._options = {"base_url": server, "proxy": proxy, "timeout": timeout, "headers": _headers(user)}
         #: A client for each client certificate, because a connection keeps the certificate that it was opened with.
