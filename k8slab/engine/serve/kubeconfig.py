@@ -14,6 +14,9 @@ import yaml
 
 from k8slab.base import storage
 from k8slab.engine.serve.certificates import Pair
+from k8slab.errors import K8sLabError
+from k8slab.kube.api import yaml_reader
+from k8slab.kube.api.documents import map_at
 
 CLUSTER = "k8slab"
 USER = "kubernetes-admin"
@@ -40,6 +43,18 @@ def kubeconfig(url: str, authority: bytes, user: Pair | str, namespace: str = "d
         "current-context": f"{USER}@{CLUSTER}",
         "preferences": {},
     }
+
+
+def is_replaceable(path: str | Path) -> bool:
+    """Return whether a file is absent, empty, or the kubeconfig of a served lab and of no other cluster."""
+    path = Path(path).expanduser()
+    try:
+        if not path.is_file() or not path.stat().st_size:
+            return True
+        clusters = map_at(yaml_reader.read(path)).get("clusters")
+    except (OSError, K8sLabError):
+        return False
+    return isinstance(clusters, list) and [map_at(one).get("name") for one in clusters] == [CLUSTER]
 
 
 def write_kubeconfig(path: str | Path, content: dict[str, Any]) -> Path:

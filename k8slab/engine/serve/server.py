@@ -25,7 +25,7 @@ from k8slab.engine.serve.certificates import Pair
 from k8slab.engine.serve.cluster_access import Door
 from k8slab.engine.serve.committer import Committer
 from k8slab.engine.serve.keys import kept_keys, new_keys
-from k8slab.engine.serve.kubeconfig import kubeconfig, write_kubeconfig
+from k8slab.engine.serve.kubeconfig import is_replaceable, kubeconfig, write_kubeconfig
 from k8slab.engine.serve.limits import DEFAULT_LIMITS, Limits
 from k8slab.engine.serve.live_clock import Pace
 from k8slab.engine.serve.protocol import Connection, Waiting
@@ -75,7 +75,7 @@ class Server:
         token (str): The administrator's bearer token.
 
     Raises:
-        ServeError: The address cannot be used.
+        ServeError: The address cannot be used, or ``kubeconfig`` is a file with other content.
     """
 
     def __init__(
@@ -94,6 +94,10 @@ class Server:
         limits: Limits = DEFAULT_LIMITS,
     ) -> None:
         _check_bind(bind, expose)
+        if kubeconfig and not is_replaceable(kubeconfig):
+            raise ServeError(
+                f"{kubeconfig} holds something other than a lab's kubeconfig, which would be lost: name a new file"
+            )
         self.cluster = cluster
         self.committer = Committer(keeper) if keeper is not None else None
         self.pace = Pace(cluster, speed, self.committer, present)

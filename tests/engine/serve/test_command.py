@@ -14,6 +14,7 @@ import yaml
 
 from k8slab import Lab
 from k8slab.cli import main
+from k8slab.engine.serve.server import ServeError
 from tests.engine.serve.conftest import until
 
 
@@ -65,3 +66,15 @@ def test_a_lab_serves_in_the_background() -> None:
         again.stop()
     finally:
         server.stop()
+
+
+@pytest.mark.parametrize("text", ["clusters: [{name: k8slab}, {name: production}]\n", "notes\n", "a: [\n"])
+def test_only_a_labs_kubeconfig_is_replaced(tmp_path: Path, text: str) -> None:
+    lab, own, other = Lab(workers=0), tmp_path / "own", tmp_path / "other"
+    other.write_text(text)
+    with pytest.raises(ServeError, match="would be lost"):
+        lab.serve(kubeconfig=other).stop()
+    assert other.read_text() == text
+    own.write_text("clusters: [{name: k8slab}]\n")
+    with lab.serve(kubeconfig=own) as server:
+        assert server.url in own.read_text()
