@@ -67,6 +67,8 @@ def _export(arguments: argparse.Namespace) -> int:
 
     source = Path(arguments.source)
     output = Path(arguments.output or f"{source.stem}.html")
+    if not arguments.output and output.is_file() and not _is_replay(output):
+        raise CommandError(f"{output} exists and is not a replay: name the file to write with -o")
     options = {name: value for name in _OPTIONS if (value := getattr(arguments, name)) is not None}
     if arguments.source in names() or _is_scenario(source):
         export_scenario(arguments.source, output, arguments.mask, trust=arguments.trust, **options)
@@ -76,6 +78,11 @@ def _export(arguments: argparse.Namespace) -> int:
         raise CommandError(f'"{source}" is neither a file nor one of the scenarios {", ".join(names())}')
     print(f"wrote {output} ({output.stat().st_size / 1000:,.0f} kB)")
     return 0
+
+
+def _is_replay(path: Path) -> bool:
+    """Return whether k8slab has written a page. The source's name, which a sender chooses, may be that of any page."""
+    return b'<meta name="generator" content="k8slab">' in path.read_bytes()
 
 
 def _is_scenario(path: Path) -> bool:

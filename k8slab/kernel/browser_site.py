@@ -16,10 +16,16 @@ from collections.abc import Callable
 from hashlib import sha256
 from pathlib import Path
 
+from k8slab.base import storage
 from k8slab.course.publishing.folder import released_files
 from k8slab.course.structure.content import content
 from k8slab.course.structure.syllabus import read_course
 from k8slab.errors import K8sLabError
+
+#: The file that lists the top-level names of a built site.
+_RECORD = ".k8slab-site"
+#: What users are known to add to a site. An earlier release's site has no record that could tell.
+_OF_GITHUB_PAGES = {".git", "CNAME"}
 
 
 def build_site(out: Path, course: Path | None, say: Callable[[str], object], url: str = "") -> None:
@@ -31,8 +37,7 @@ def build_site(out: Path, course: Path | None, say: Callable[[str], object], url
         raise K8sLabError(f"--url must begin with https:// or http://, not {url!r}")
     # A mistake in the course is reported before the downloads begin.
     list(released_files(read_course(course)))
-    if any(out.glob("*")) and not (out / "jupyter-lite.json").is_file():
-        raise K8sLabError(f"{out} is not empty and is not a site that k8slab built: choose another folder")
+    _check_replaceable(out)
     if missing := [program for program in ("node", "npm") if not shutil.which(program)]:
         raise K8sLabError(f"building the site needs {' and '.join(missing)}: install Node.js 20 or later")
     python = _environment(content() / "lite/requirements.txt", say)
@@ -45,6 +50,21 @@ def build_site(out: Path, course: Path | None, say: Callable[[str], object], url
             paths = [Path(folder), Path(folder, "k8slab/content")]
         command = [python, "-P", "-m", "lite", str(out), "--url", url, *(["--course", str(course)] if course else [])]
         _run(command, "building the site", os.pathsep.join(map(str, paths)))
+    storage.write(out / _RECORD, "".join(f"{name}\n" for name in sorted(os.listdir(out))), sync=False)
+
+
+def _check_replaceable(out: Path) -> None:
+    """Raise K8sLabError if a folder has anything that an earlier build did not write, because a build deletes it."""
+    names = {path.name for path in out.glob("*")} - {_RECORD, ".DS_Store"}
+    if names and not ((out / "jupyter-lite.json").is_file() and (out / "extensions/k8slab").is_dir()):
+        raise K8sLabError(f"{out} is not empty and is not a site that k8slab built: choose another folder")
+    record = out / _RECORD
+    built = set(record.read_text(encoding="utf-8").splitlines()) if record.is_file() else names - _OF_GITHUB_PAGES
+    if added := sorted(names - built):
+        raise K8sLabError(
+            f"{out} also holds {', '.join(added)}, which building would delete: build into another folder, and copy "
+            "the site from there"
+        )
 
 
 def _environment(requirements: Path, say: Callable[[str], object]) -> str:
