@@ -216,9 +216,13 @@ def has_requirement_file(folder: Path) -> bool:
 
 
 def withheld_files(exercise: Path) -> list[str]:
-    """Return the paths that learners must not get: the `solution_files`, and backups of a `checks.yaml`."""
-    paths = sorted(exercise.rglob("*")) if has_requirement_file(exercise) else []
-    copies = [path for path in paths if path.is_file() and hidden_requirements.is_copy(path, exercise)]
+    """Return the paths that learners must not get: the `solution_files`, and backups of a notebook or `checks.yaml`."""
+    has_requirements, copies = has_requirement_file(exercise), []
+    for path in filter(Path.is_file, sorted(exercise.rglob("*"))):
+        # A release removes solutions only from files that end in .ipynb, unlike `exercise.ipynb.bak`.
+        is_notebook_backup = ".ipynb" in path.name and path.suffix != ".ipynb"
+        if is_notebook_backup or (has_requirements and hidden_requirements.is_copy(path, exercise)):
+            copies.append(path)
     return [*solution_files(exercise), *(path.relative_to(exercise).as_posix() for path in copies)]
 
 
