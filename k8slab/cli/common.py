@@ -18,7 +18,7 @@ def add_scenario_trust(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--trust",
         action="store_true",
-        help="let a scenario file use any file or URL that it names, not only the files of its folder or course",
+        help="let a scenario file use any file or URL that it names, as if you had typed its commands",
     )
 
 

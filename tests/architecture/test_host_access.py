@@ -23,7 +23,7 @@ MAY_USE_OS_PATH = {
 MAY_OPEN_FILES = {
     "notebook/terminal/host_disk.py",
     "notebook/terminal/host_paths.py",
-    "notebook/terminal/untrusted_access.py",  # a scenario's writes, which the host disk passes on
+    "notebook/terminal/untrusted_access.py",  # checks a scenario's paths for the host disk
     "notebook/terminal/editor.py",  # a temporary file for the user's own KUBE_EDITOR
     "notebook/terminal/host_network.py",  # reads only the variable K8SLAB_DOWNLOADS
     "programs/helm/charts.py",  # the bundled charts

@@ -53,7 +53,8 @@ __all__ = ["START", "CourseError", "fingerprint", "notebook_bytes", "prepare", "
 Files = dict[str, bytes]
 Warn = Callable[[str], None]
 
-HIDDEN = {".ipynb_checkpoints", "__pycache__"}
+#: Folders that learners never get. Those of version control have every earlier solution.
+HIDDEN = {".ipynb_checkpoints", "__pycache__", ".git", ".hg", ".svn"}
 RELEASED = "released.json"
 REVIEW, PLACEMENT = "review.ipynb", "placement.ipynb"
 _ABOUT_REVIEW = N_("Each item has new names and numbers, and its own cluster. Wrong answers come back sooner.")
@@ -111,7 +112,7 @@ def refresh(overview: CoursePath) -> None:
     with suppress(storage.ConflictError):
         if (notebook := _notebook(root / START)) and saved != (page := _with_progress(notebook, overview)):
             file.write(page)
-    _repair_links(root, overview.course, _known(root / FOLDER / RELEASED))
+    _repair_links(root, overview.course, fingerprints(root / FOLDER / RELEASED))
 
 
 @contextmanager
@@ -148,13 +149,13 @@ def _copy_editions(
 
 def _copy(folder: Path, course: Course, files: Files, warn: Warn) -> list[Path]:
     record = folder / FOLDER / RELEASED
-    known = _known(record)
+    known = fingerprints(record)
     _renumber(folder, course, known)
     newer = _update(folder, files, known)
     _remove_replaced_checks(folder, files, known)
     storage.update(folder / FOLDER / COURSE_FILE, course.file.read_bytes())
     # The progress on the start page and the learner's own links change without an update, and can wait for free space.
-    with _skipped_on_full_disk(warn) if known == _known(record) else nullcontext():
+    with _skipped_on_full_disk(warn) if known == fingerprints(record) else nullcontext():
         _write_start(folder, course, known)
         _repair_links(folder, course, known)
     storage.update(record, json.dumps(known, indent=1, sort_keys=True) + "\n")
@@ -174,14 +175,10 @@ def released_files(course: Course, language: str = ENGLISH) -> Iterator[tuple[st
             yield f"{target}/checks.py", checks.encode()
         if not isinstance(entry, LessonEntry) and (settings := assessment.released_settings(entry.support, rubrics)):
             yield f"{target}/{assessment.FILE}", settings
-        withheld = [entry.support / name for name in withheld_files(entry.support)]
-        for path in sorted(set(entry.support.rglob("*")).difference(withheld)):
-            name = path.relative_to(entry.support)
-            is_other_language = path.suffix == ".po" and path.stem != language
-            if path.is_file() and path != entry.path and not HIDDEN & set(name.parts) and not is_other_language:
-                is_nested = path.parent != entry.support
-                data = notebook_bytes(path) if path.suffix == ".ipynb" else released_bytes(path, is_nested)
-                yield f"{target}/{name.as_posix()}", data
+        for path in support_files(entry, language):
+            is_nested = path.parent != entry.support
+            data = notebook_bytes(path) if path.suffix == ".ipynb" else released_bytes(path, is_nested)
+            yield f"{target}/{path.relative_to(entry.support).as_posix()}", data
     for path in (course.root / LESSONS / GLOSSARY, content() / "notebooks/en" / GLOSSARY):
         if path.is_file():
             yield f"{LESSONS}/{GLOSSARY}", path.read_bytes()
@@ -194,6 +191,16 @@ def released_files(course: Course, language: str = ENGLISH) -> Iterator[tuple[st
             title = Practice(download="manifests").title
             notebooks[DOWNLOAD_NOTEBOOK] = _review_notebook("ManifestDownload", title, _(_ABOUT_DOWNLOAD))
     yield from notebooks.items()
+
+
+def support_files(entry: Entry, language: str = ENGLISH) -> Iterator[Path]:
+    """Yield the files beside a lesson or an exercise that learners get, with the catalogues for ``language``."""
+    withheld = [entry.support / name for name in withheld_files(entry.support)]
+    for path in sorted(set(entry.support.rglob("*")).difference(withheld)):
+        is_hidden = not HIDDEN.isdisjoint(path.relative_to(entry.support).parts)
+        is_other_language = path.suffix == ".po" and path.stem != language
+        if path.is_file() and path != entry.path and not is_hidden and not is_other_language:
+            yield path
 
 
 def _review_notebook(class_name: str, title: str, about: str) -> bytes:
@@ -241,7 +248,8 @@ def fingerprint(data: bytes, suffix: str) -> str:
     return hashlib.sha256(data.replace(b"\r\n", b"\n")).hexdigest()
 
 
-def _known(record: Path) -> dict[str, str]:
+def fingerprints(record: Path) -> dict[str, str]:
+    """Return the fingerprints in a copy's `released.json` by path, or none if that file cannot be read."""
     try:
         known = json.loads(record.read_text(encoding="utf-8"))
     except (OSError, ValueError):

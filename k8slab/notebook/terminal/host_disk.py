@@ -157,11 +157,7 @@ class HostDisk(Disk):
 
     def _listing(self, folder: str) -> list[str]:
         """Return the sorted names in a directory, without those that an untrusted command may not know."""
-        names = sorted(os.listdir(folder))
-        if self._untrusted is None:
-            return names
-        real = real_path(folder)
-        return [name for name in names if self._untrusted.covers(real / name)]
+        return sorted(os.listdir(folder)) if self._untrusted is None else self._untrusted.listing(real_path(folder))
 
     def mode(self, path: str) -> int:
         """Return a file's mode as 0o755 if executable or else 0o644, so that all hosts agree."""
@@ -198,13 +194,13 @@ class HostDisk(Disk):
         return entry
 
     def write(self, path: str, data: bytes) -> None:
-        """Write a file. Raises OSError."""
+        """Write a file. An untrusted command's file goes only to the node, through its session. Raises OSError."""
         real = real_path(path)
         if not any(map(real.is_relative_to, self._writable)):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
         if self._untrusted is None:
             storage.write(Path(located(path)), data)
-        elif not self._untrusted.write(real, data):
+        elif not self._untrusted.may_create(real, data):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
 
     def make_folder(self, path: str) -> None:
@@ -214,8 +210,6 @@ class HostDisk(Disk):
             raise PermissionError(errno.EACCES, NOT_TYPED, path)
         if self._untrusted is None:
             os.makedirs(located(path), exist_ok=True)
-        elif not self._untrusted.make_folder(real):
-            raise PermissionError(errno.EACCES, NOT_TYPED, path)
 
     def checked(self, path: str) -> str:
         """Return a path for the operating system, if it may be read. Raises OSError."""

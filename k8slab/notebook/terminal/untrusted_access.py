@@ -6,20 +6,17 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
+from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from pathlib import Path
 
-from k8slab.base import storage
 from k8slab.base.i18n import _
 from k8slab.errors import K8sLabError
-from k8slab.notebook.terminal.host_paths import INVALID, home_directory, is_remote, real_path
+from k8slab.notebook.terminal.host_paths import INVALID, is_remote, real_path
 
-#: Python imports modules from a notebook's folder, and Windows starts programs from it, without being asked to.
-_PROGRAM_SUFFIXES = (".py", ".pyc", ".pyw", ".pyd", ".pth", ".so", ".dll", ".exe", ".com", ".bat", ".cmd")
 _current: ContextVar[UntrustedAccess | None] = ContextVar("untrusted_access", default=None)
 
 
@@ -32,23 +29,27 @@ def current_access() -> UntrustedAccess | None:
     return _current.get()
 
 
-class UntrustedAccess:
-    """Lets commands read one real folder, create files in another, and reach nothing else on the computer.
+class UntrustedAccess(ABC):
+    """Lets commands read some files of one real folder, and reach nothing else on the computer.
 
-    All paths are absolute and have no links. A refusal is recorded instead of raised, because kubectl and the shell
-    turn an exception into a failed command and go on.
+    A subclass chooses the files. All paths are absolute and have no links. A refusal is recorded instead of raised,
+    because kubectl and the shell turn an exception into a failed command and go on.
 
     Args:
-        readable: The folder whose files may be read.
-        writable: The folder in which files may be created. It is ``readable`` or below it.
+        folder: The folder that contains every file that may be read.
     """
 
-    def __init__(self, readable: Path, writable: Path) -> None:
-        self.readable, self.writable = readable, writable
-        # The hidden files of a home directory are keys and credentials. `resolve` also follows a home on a network.
-        self._has_home = home_directory().resolve().is_relative_to(readable)
-        self._created: dict[Path, bytes] = {}
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
         self._refusal = ""
+
+    @abstractmethod
+    def _file_refusal(self, path: Path) -> str:
+        """Return why a regular file in the folder may not be read, or "". Raises OSError."""
+
+    def is_hidden(self, path: Path) -> bool:
+        """Return whether a path in the folder is neither read nor listed, whatever it holds."""
+        return any(part.startswith(".") for part in path.relative_to(self.folder).parts)
 
     @contextmanager
     def enforced(self) -> Iterator[None]:
@@ -71,75 +72,71 @@ class UntrustedAccess:
         self._refusal = self._refusal or reason
         return False
 
-    def covers(self, path: Path) -> bool:
-        """Return whether a path may be read, without recording a refusal."""
-        return path.is_relative_to(self.readable) and not (self._has_home and _is_hidden(path, self.readable))
+    def refusal(self, path: Path) -> str:
+        """Return why a path may not be read, or "", without recording it.
+
+        A directory may be read only if all its files may, so that a listing names no other file, and a command never
+        silently uses a part of a directory.
+        """
+        if not path.is_relative_to(self.folder):
+            return self._outside(path)
+        if self.is_hidden(path):
+            return _("{path} is hidden. Use a file or folder whose name does not start with a dot.").format(path=path)
+        try:
+            if path.is_dir():
+                return next(filter(None, map(self._entry_refusal, self._entries(path))), "")
+            if path.is_file():
+                return self._file_refusal(path)
+        except OSError as error:
+            return _("{path} cannot be read: {reason}.").format(path=path, reason=error.strerror)
+        return _("{path} is not a regular file.").format(path=path) if os.path.lexists(path) else ""
+
+    def _outside(self, path: Path) -> str:
+        reason = _("{path} is outside the folder {folder}. Copy it into that folder.")
+        return reason.format(path=path, folder=self.folder)
+
+    def _entries(self, directory: Path) -> list[Path]:
+        return [path for path in sorted(directory.iterdir()) if not self.is_hidden(path)]
+
+    def _entry_refusal(self, entry: Path) -> str:
+        target = real_path(str(entry))
+        # A link to a directory may form a loop. Its target is checked when a command enters it.
+        if target != entry and target.is_relative_to(self.folder) and os.path.isdir(target):
+            return ""
+        return self.refusal(target)
+
+    def listing(self, directory: Path) -> list[str]:
+        """Return the sorted names in a directory, or none if it may not be read. Raises OSError."""
+        return [] if self.refusal(directory) else [path.name for path in self._entries(directory)]
 
     def may_read(self, path: Path) -> bool:
         """Return whether a path may be read, and record a refusal if not."""
-        if self.covers(path):
-            return True
-        if path.is_relative_to(self.readable):
-            reason = _("{path} is a hidden file of your home directory. Move the scenario into a folder of its own.")
-        else:
-            reason = _("{path} is outside the folder {folder}. Copy it into that folder.")
-        return self.refuse(reason.format(path=path, folder=self.readable))
+        reason = self.refusal(path)
+        return self.refuse(reason) if reason else True
 
     def may_look_for(self, path: Path) -> bool:
         """Like `may_read`, but record no refusal for a missing path, because a command may mean the node's."""
         is_missing = not is_remote(path) and not os.path.lexists(path)
-        return self.covers(path) if is_missing else self.may_read(path)
+        return path.is_relative_to(self.folder) if is_missing else self.may_read(path)
 
     def check_folder(self, folder: str) -> None:
-        """Record a refusal if a folder, as a file names it, exists and may not be read."""
-        if folder and (path := real_path(folder)) != INVALID:
+        """Record a refusal if a folder, as a file names it, exists and is outside this one."""
+        path = real_path(folder) if folder else INVALID
+        if path != INVALID and not path.is_relative_to(self.folder):
             self.may_look_for(path)
 
-    def make_folder(self, path: Path) -> bool:
-        """Create a directory and its parents, unless they exist. Return False if that is refused. Raises OSError."""
-        if not is_remote(path) and path.is_dir():
-            return True
-        if not self._may_create(path):
-            return False
-        path.mkdir(parents=True, exist_ok=True)
-        return True
+    def may_create(self, path: Path, data: bytes) -> bool:
+        """Return whether a command may create a file on the node, and record a refusal if not.
 
-    def _may_create(self, path: Path) -> bool:
-        if not path.is_relative_to(self.writable):
-            reason = _("{path} would be written outside the folder {folder}. Use a path in that folder.")
-        elif _is_hidden(path, self.writable) or path.suffix.lower() in _PROGRAM_SUFFIXES:
-            reason = _("{path} would be a hidden file or a program. Use another name.")
-        else:
-            return not self._refusal
-        return self.refuse(reason.format(path=path, folder=self.writable))
-
-    def write(self, path: Path, data: bytes) -> bool:
-        """Create a file, or replace one that is still as this method wrote it. Return False if that is refused.
-
-        A file that has the content already, as it does after an earlier run, is left alone. Raises OSError.
+        The real disk is never written, because another program might act on the file, as `make` does on a Makefile. A
+        real file with that path and other content is refused, because later commands would read it instead.
         """
-        if not self._may_create(path):
-            return False
-        digest = hashlib.sha256(data).digest()
-        if os.path.lexists(path):
-            present = _digest_of(path)
-            if present == digest:
-                return True
-            if present != self._created.get(path):
-                reason = _("{path} exists, and would be replaced. Delete or rename it, or use another name.")
-                return self.refuse(reason.format(path=path))
-        storage.write(path, data)
-        self._created[path] = digest
-        return True
+        if not is_remote(path) and (not os.path.lexists(path) or _has_content(path, data)):
+            return True
+        reason = _("{path} exists, and would be replaced. Delete or rename it, or use another name.")
+        return self.refuse(reason.format(path=path))
 
 
-def _digest_of(path: Path) -> bytes:
-    """Return the SHA-256 digest of a regular file, or b"" for anything else. Raises OSError."""
-    if not path.is_file():
-        return b""
-    with path.open("rb") as file:
-        return hashlib.file_digest(file, "sha256").digest()
-
-
-def _is_hidden(path: Path, folder: Path) -> bool:
-    return any(part.startswith(".") for part in path.relative_to(folder).parts)
+def _has_content(path: Path, data: bytes) -> bool:
+    """Return whether a path is a regular file with this content. Raises OSError."""
+    return path.is_file() and path.stat().st_size == len(data) and path.read_bytes() == data

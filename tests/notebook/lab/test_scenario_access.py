@@ -1,4 +1,4 @@
-"""An untrusted scenario file reads only its folder or course, and replaces no file that it did not create."""
+"""An untrusted scenario file reads only manifests, a folder of its own or what learners get, and writes no file."""
 
 import http.server
 import json
@@ -9,11 +9,13 @@ import threading
 from pathlib import Path
 
 import pytest
+import yaml
 
 from k8slab import Lab
 from k8slab.cli import main
+from k8slab.course.publishing.folder import prepare
 from k8slab.notebook.lab.scenario import Performance, ScenarioError, find, lab_for, rehearse
-from k8slab.notebook.lab.scenario.access import access_for
+from k8slab.notebook.lab.scenario.readable_files import access_for
 from k8slab.notebook.terminal.host_disk import HostDisk
 
 SECRET = "private-4711"
@@ -59,6 +61,7 @@ def play(running):
     """Return a function that plays steps, or lines of `do`, and returns all that their slides show."""
 
     def play(*steps, path="sent/talk.yaml", trust=False, **fields):
+        fields = {"about": "It comes with overlay, own and page.txt."} | fields
         steps = [{"do": [step]} if isinstance(step, str) else step for step in steps]
         write({path: json.dumps({"title": "Talk", "steps": steps, **fields})})
         scenario = find(path, trust)
@@ -142,9 +145,7 @@ def test_a_link_leads_nowhere_else(play, root):
     before = tree()
     with refused(root / "private/notes.txt"):
         play(SHOW + " --from-file=link/notes.txt")
-    for line in ("kubectl cp p:/etc/hostname link/new.txt", "kubectl kustomize own -o dangling"):
-        with refused(root / "private/new.txt"):
-            play(line)
+    play("kubectl cp p:/etc/hostname link/new.txt", "kubectl kustomize own -o dangling")
     assert tree() == before
 
 
@@ -155,7 +156,7 @@ def test_no_hint_names_a_file_outside_the_folder(play):
     assert SECRET in play(line, trust=True)
     misspelled = "private/private-471.yaml"
     assert f"{SECRET}.yaml" in HostDisk([misspelled]).siblings(misspelled)
-    with access_for("sent").enforced():
+    with access_for(Path("sent/talk.yaml"), "").enforced():
         assert HostDisk([misspelled]).siblings(misspelled) == []
 
 
@@ -175,39 +176,187 @@ def test_a_file_on_the_node_is_no_reason_to_stop(play, root):
     assert "configmap/c created" in play(line)
 
 
-@pytest.mark.parametrize("marker", ["course.yaml", ".k8slab/course.yaml"])
-def test_a_scenario_reads_its_course(play, root, marker):
-    write({f"course/{marker}": "title: Mine", "course/data/a.txt": "in-the-course"})
-    talk = "course/week/one/talk.yaml"
-    assert "in-the-course" in play(SHOW + " --from-file=../../data/a.txt", path=talk)
-    with refused(root / "private/notes.txt"):
-        play(SHOW + " --from-file=private/notes.txt", path=talk)
-    with refused(root / "course/data/b.txt"):
-        play("kubectl cp p:/etc/hostname ../../data/b.txt", path=talk)
-
-
-def test_the_home_directory_is_no_course_and_keeps_its_hidden_files(play, root, monkeypatch):
+@pytest.fixture
+def home(root, monkeypatch):
     for variable in ("HOME", "USERPROFILE"):
         monkeypatch.setenv(variable, str(root))
-    write({"course.yaml": "title: Mine", ".ssh/id": SECRET, "sent/.env": "A=own-setting", "a.yaml": CONFIG_MAP})
+    return root
+
+
+#: Steps that read one of `FILES`, relative to the folder `private`, and the file that is refused first.
+READERS = [
+    ([SHOW + " --from-file=notes.txt"], "notes.txt"),
+    ([SHOW + " --from-file=app"], "app/kustomization.yaml"),
+    ([SHOW + " --from-env-file=notes.txt"], "notes.txt"),
+    (["kubectl cp notes.txt p:/tmp/n", "kubectl exec p -- cat /tmp/n"], "notes.txt"),
+    (["kubectl kustomize app"], "app/kustomization.yaml"),
+    (["kubectl version; helm template x chart"], "chart/Chart.yaml"),
+    (["kubectl version; docker build build"], "build/Dockerfile"),
+    (["kubectl config view --kubeconfig=config"], "config"),
+    (["kubectl get pods -o go-template-file=notes.txt"], "notes.txt"),
+    ([{"expect": {SHOW + " --from-file=notes.txt": "NOTE"}}], "notes.txt"),
+]
+
+
+@pytest.mark.parametrize(("steps", "named"), READERS)
+def test_other_files_than_manifests_need_a_folder_of_its_own(play, root, steps, named):
+    with refused(root / "private" / named) as error:
+        play(*steps, path="private/talk.yaml")
+    assert "which the scenario does not name. Move the scenario" in str(error.value)
+    assert SECRET in play(*steps, path="private/talk.yaml", about="app, build, chart, config, notes.txt")
+
+
+@pytest.mark.parametrize(
+    "step", [SHOW + " --from-file=.", "kubectl apply -R -f .", "kubectl cp . p:/tmp", {"apply": "."}]
+)
+def test_a_folder_with_other_files_is_not_read_whole(play, root, step):
+    with refused(root / "private/app/kustomization.yaml"):
+        play(step, path="private/talk.yaml")
+
+
+def test_the_setting_files_needs_a_folder_of_its_own(play, root):
+    steps = {"path": "private/talk.yaml", "lab": {"files": ".", "workers": 0}}
+    with refused(root / "private/app/kustomization.yaml"):
+        play(SHOW + " --from-file=notes.txt", **steps)
+    assert SECRET in play(SHOW + " --from-file=notes.txt", **steps, about="app build chart config notes.txt")
+
+
+@pytest.mark.parametrize("folder", ["", "Downloads", "下载", "OneDrive/Desktop"])
+def test_a_general_folder_is_never_its_own(play, home, folder):
+    place = home / folder
+    write({place / "marks.csv": SECRET})
+    name = f"{place.name}.yaml"
+    with pytest.raises(ScenarioError, match=r"marks\.csv is not a manifest.* such as (.*)\. If you trust") as error:
+        play(SHOW + " --from-file=marks.csv", path=place / name, about=" ".join(os.listdir(place)))
+    # The remedy of the error works.
+    own = Path(re.search(r"such as (.*)\. If you trust", str(error.value))[1])
+    write({own / "marks.csv": SECRET, own / f"{place.name}.html": "an export", own / ".DS_Store": ""})
+    assert SECRET in play(SHOW + " --from-file=marks.csv", path=own / name)
+
+
+STORED_SECRET = f"apiVersion: v1\nkind: Secret\nmetadata: {{name: s}}\nstringData: {{a: {SECRET}}}\n"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        STORED_SECRET,
+        f"{CONFIG_MAP}---\n{STORED_SECRET}",
+        STORED_SECRET + CONFIG_MAP,
+        json.dumps({"apiVersion": "v1", "kind": "List", "items": [yaml.safe_load(STORED_SECRET)]}),
+        "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: dumped, uid: a1}\n",
+        f"{CONFIG_MAP}---\npassword: {SECRET}\n",
+        FILES["private/config"] + "metadata: {name: named}\n",
+        f"# {SECRET}\n",
+        f"apiVersion: v1\nkind: [{SECRET}\n",
+    ],
+)
+def test_a_manifest_is_judged_by_its_content(play, root, text):
+    write({"private/web.yaml": text})
+    for step in (SHOW + " --from-file=web.yaml", {"apply": "web.yaml"}):
+        with refused(root / "private/web.yaml") as error:
+            play(step, path="private/talk.yaml")
+        assert SECRET not in str(error.value)
+
+
+def test_a_scenario_among_other_files_applies_manifests(play, home):
+    volume = "apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a}\nsecrets: [{kind: Secret, name: s}]\n"
+    write({"Downloads/map.yaml": CONFIG_MAP, "Downloads/app/a.yaml": volume, "Downloads/app/.DS_Store": ""})
+    shown = play({"apply": "map.yaml"}, "kubectl apply -f app", path="Downloads/talk.yaml")
+    assert shown.split("\n") == [f"configmap/{SECRET} created", "serviceaccount/a created"]
+    assert "map.yaml" not in play("kubectl apply -f mab.yaml", path="Downloads/talk.yaml")
+    with access_for(Path("Downloads/talk.yaml"), "").enforced():
+        assert HostDisk(["Downloads/mab.yaml"]).siblings("Downloads/mab.yaml") == []
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="links need a privilege")
+def test_a_link_is_judged_by_its_target(play, root):
+    Path("private/links").mkdir()
+    Path("private/links/loop").symlink_to(".")
+    Path("private/links/web.yaml").symlink_to("../notes.txt")
+    for path in ("links", "links/web.yaml"):
+        with refused(root / "private/notes.txt"):
+            play(f"{SHOW} --from-file={path}", path="private/talk.yaml")
+
+
+def test_hidden_files_are_read_only_by_name_in_a_folder_of_its_own(play, root):
+    write({"sent/.git/config": SECRET, "sent/.env": f"A={SECRET}", "private/.web.yaml": CONFIG_MAP})
+    with refused(root / "sent/.git/config"):
+        play(SHOW + " --from-file=.git/config")
+    with refused(root / "private/.web.yaml"):
+        play({"apply": ".web.yaml"}, path="private/talk.yaml")
+    assert SECRET not in play(SHOW + " --from-file=.")
+    assert SECRET in play(SHOW + " --from-env-file=.env")
+
+
+@pytest.fixture
+def course():
+    def notebook(*cells):
+        title = {"cell_type": "markdown", "id": "title", "metadata": {}, "source": "# Title"}
+        code = [{"cell_type": "code", "id": "answer", "metadata": {"tags": ["answer"]}, "source": one} for one in cells]
+        setup = {"cell_type": "code", "id": "setup", "metadata": {}, "source": "lab = Lab()"}
+        about = {"k8slab": {"minutes": 5, "author": bool(cells)}}
+        return json.dumps({"cells": [title, setup, *code], "metadata": about, "nbformat": 4, "nbformat_minor": 5})
+
+    files = {
+        "course.yaml": "title: Mine\nlessons: [{name: one, exercises: [task]}]\n",
+        "lessons/one.ipynb": notebook(),
+        "lessons/support/one/page.txt": "for-learners",
+        "lessons/support/one/.env": SECRET,
+        "lessons/support/draft/page.txt": SECRET,
+        "exercises/task/exercise.ipynb": notebook("kubectl apply -f solution.yaml"),
+        "exercises/task/solution.yaml": CONFIG_MAP,
+        "exercises/task/checks.yaml": f"# {SECRET}\nchecks:\n- {{title: A, object: pod/a}}\n",
+        "grading/task/checks.py": SECRET,
+        "grading/task/answer.yaml": CONFIG_MAP,
+        "roster.csv": SECRET,
+    }
+    write({f"course/{name}": text for name, text in files.items()})
+    return [name for name in files if name != "lessons/support/one/page.txt"]
+
+
+def test_a_courses_scenario_reads_only_what_learners_get(play, root, course):
+    talk = "course/talks/talk.yaml"
+    assert "for-learners" in play(SHOW + " --from-file=../lessons/support/one", path=talk)
+    for name in course:
+        with refused(root / "course" / name):
+            play(f"{SHOW} --from-file=../{name}", path=talk)
+    with refused(root / "course/grading/task/answer.yaml"):
+        play("kubectl apply -f task", path="course/grading/talk.yaml")
     with refused(root / "private/notes.txt"):
-        play(SHOW + " --from-file=../private/notes.txt")
-    with refused(root / ".ssh/id"):
-        play(SHOW + " --from-file=.ssh/id", path="talk.yaml")
-    assert "own-setting" in play(SHOW + " --from-env-file=.env")
-    Path("course.yaml").unlink()
-    assert "created" in play("kubectl apply -f . --validate=false", path="talk.yaml")
+        play(SHOW + " --from-file=private/notes.txt", path=talk)
 
 
-@pytest.mark.parametrize("command", WRITERS)
-def test_nothing_is_written_outside_the_folder(play, root, command):
+def test_a_learners_copy_keeps_the_learners_work(play, root, course):
+    Path("course/course.yaml").write_text("title: Mine\nlessons: [one]\n", encoding="utf-8")
+    prepare(Path("copy"), Path("course"))
+    line, talk = SHOW + " --from-file=lessons/support/one/page.txt", "copy/talk.yaml"
+    assert "for-learners" in play(line, path=talk)
+    write({"copy/lessons/support/one/page.txt": SECRET, "copy/mine.yaml": CONFIG_MAP})
+    for name in ("lessons/support/one/page.txt", "mine.yaml", "lessons/01-one.ipynb", ".k8slab/released.json"):
+        with refused(root / "copy" / name):
+            play(f"{SHOW} --from-file={name}", path=talk)
+
+
+def test_a_scenario_cannot_make_its_folder_a_course(play, root):
+    with pytest.raises(ScenarioError, match=r"notes\.txt may be read only if .* not a valid course file"):
+        play(SHOW + " --from-file=notes.txt", path="private/course.yaml")
+
+
+def test_the_home_directory_is_no_course(play, home):
+    write({"course.yaml": "title: Mine", "a.yaml": CONFIG_MAP})
+    assert "created" in play({"apply": "a.yaml"}, path="talk.yaml")
+
+
+@pytest.mark.parametrize(
+    ("command", "name"), [*((one, "Makefile") for one in WRITERS), *((one, "../private/made") for one in WRITERS[:2])]
+)
+def test_a_real_file_is_created_only_with_trust(play, root, command, name):
     os.chdir("sent")
-    line = command.format("../private/made")
-    with refused(root / "private/made"):
-        play(line, path="talk.yaml")
-    assert not (root / "private/made").exists()
-    play(line, path="talk.yaml", trust=True)
-    assert (root / "private/made").exists()
+    play(command.format(name), path="talk.yaml")
+    assert not Path(name).exists()
+    play(command.format(name), path="talk.yaml", trust=True)
+    assert Path(name).exists()
 
 
 @pytest.mark.parametrize("place", ["private", "sent"])
@@ -224,22 +373,17 @@ def test_a_file_is_replaced_only_with_trust(play, root, command, place):
     assert path.read_text(encoding="utf-8") != FILES["private/config"]
 
 
-@pytest.mark.parametrize("name", ["plotly.py", "lib/yaml.PYC", ".git/hooks/pre-commit", ".envrc"])
-def test_no_program_and_no_hidden_file_is_created(play, root, name):
+def test_later_commands_find_a_written_file_on_the_node(play, home):
     before = tree()
-    with refused(root / "sent"):
-        play(f"kubectl cp p:/etc/hostname {name}")
-    assert not any(content for path, content in tree().items() if path not in before)
-
-
-def test_a_scenario_replaces_its_own_file_and_runs_twice(play):
-    assert "n: |\n    p\n" in play("kubectl cp p:/etc/hostname out/n", SHOW + " --from-file=out/n").replace('"', "")
-    written = Path("sent/out/n").stat()
-    play("kubectl cp p:/etc/hostname out/n")
-    assert Path("sent/out/n").stat().st_ino == written.st_ino
-    play("kubectl cp p:/etc/hostname twice", "kubectl cp p:/etc/hosts twice")
-    assert "localhost" in Path("sent/twice").read_text(encoding="utf-8")
-    assert sorted(os.listdir()) == ["private", "sent"]
+    steps = "kubectl cp p:/etc/hostname out/n", SHOW + " --from-file=out/n"
+    assert "n: |\n    p\n" in play(*steps, path="talk.yaml").replace('"', "")
+    steps = "kubectl cp p:/etc/hostname n", "kubectl cp p:/etc/hosts n", SHOW + " --from-file=n"
+    assert "localhost" in play(*steps, path="talk.yaml")
+    steps = [
+        f"kubectl config {one} --kubeconfig=mine" for one in ("set-context a", "set-context b", "get-contexts -o name")
+    ]
+    assert play(*steps, path="talk.yaml").endswith("a\nb")
+    assert tree() == before
 
 
 def test_a_stopped_step_is_undone_and_an_edited_file_is_kept(running, root):

@@ -79,12 +79,12 @@ PLAYERS = {
 @pytest.mark.parametrize("player", PLAYERS)
 def test_each_player_has_the_settings_and_the_files(player, capsys):
     steps = [
-        {"apply": "a.yaml", "do": ["kubectl apply -f b.yaml", "kubectl apply -f ../c.yaml && true"]},
-        {"expect": {"kubectl get -f b.yaml -f ../c.yaml -f a.yaml -o name": "configmap/b configmap/c configmap/a"}},
+        {"apply": "a.yaml", "do": ["kubectl apply -f b.yaml", "kubectl apply -f more/c.yaml && true"]},
+        {"expect": {"kubectl get -f b.yaml -f more/c.yaml -f a.yaml -o name": "configmap/b configmap/c configmap/a"}},
         {"expect": {"kubectl get nodes -o name | wc -l": "2"}},
     ]
-    files = {"talk/a.yaml": config_map("a"), "talk/b.yaml": config_map("b"), "c.yaml": config_map("c")}
-    write({**files, "b.yaml": config_map("wrong"), "course.yaml": "title: Mine"})
+    files = {"talk/a.yaml": config_map("a"), "talk/b.yaml": config_map("b"), "talk/more/c.yaml": config_map("c")}
+    write({**files, "b.yaml": config_map("wrong")})
     write({"talk/mine.json": scenario(*steps, node_groups={"pool": {"min": 1, "max": 2}})})
     PLAYERS[player]("talk/mine.json", capsys)
 
@@ -107,7 +107,12 @@ def test_each_player_has_the_settings_and_the_files(player, capsys):
 )
 @pytest.mark.parametrize("place", ["talk/", ""], ids=["beside", "in the current folder"])
 def test_a_path_is_found(step, files, place):
-    write({"talk/mine.yaml": scenario(step), **{place + name: text for name, text in files.items()}})
+    write(
+        {
+            "talk/mine.yaml": f"# {', '.join(files)}\n{scenario(step)}",
+            **{place + name: text for name, text in files.items()},
+        }
+    )
     (line,) = rehearse(Lab(workers=0), find("talk/mine.yaml", trust=not place))[-1].lines
     assert re.search(r"configmap/found|found: text", line.output), line.output
 

@@ -2,18 +2,12 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
-from pathlib import Path
 
 from k8slab.base.i18n import _
-from k8slab.base.storage.folders import is_shared
 from k8slab.errors import K8sLabError
 from k8slab.notebook.terminal.untrusted_access import AccessError, UntrustedAccess
-
-#: The files that mark the top folder of a course, as its author has it and as it is released.
-_COURSE_FILES = ("course.yaml", ".k8slab/course.yaml")
 
 
 class ScenarioError(K8sLabError):
@@ -22,17 +16,6 @@ class ScenarioError(K8sLabError):
 
 class UntrustedScenarioError(ScenarioError):
     """An untrusted scenario has tried to use a file, URL or program that it may not use."""
-
-
-def access_for(folder: str) -> UntrustedAccess:
-    """Return the limits for a scenario in a folder. It reads that folder, or the course that contains it."""
-    own = Path(os.path.realpath(folder))
-    for candidate in (own, *own.parents):
-        if is_shared(candidate):
-            break
-        if any(os.path.isfile(candidate / name) for name in _COURSE_FILES):
-            return UntrustedAccess(candidate, own)
-    return UntrustedAccess(own, own)
 
 
 @contextmanager

@@ -19,12 +19,11 @@ def on_node(path: str) -> str:
     return posixpath.normpath(posixpath.join(HOME, path))
 
 
-def folder_of(paths: Sequence[str], scenario_folder: str, writes: bool = False) -> str:
+def folder_of(paths: Sequence[str], scenario_folder: str) -> str:
     """Return the scenario's folder if a command's paths are there, and otherwise "" for the current folder.
 
     Up to 1.2.0, commands looked only in the current folder, and scenarios that rely on that must keep working. If
-    neither folder has the paths, the current one is used too, provided that the scenario may read it, or with
-    ``writes`` write there.
+    neither folder has the paths, the current one is used too, provided that the scenario may read there.
     """
     relative = [path for path in paths if not os.path.isabs(path)]
     beside, current = (sum(_is_in(folder, path) for path in relative) for folder in (scenario_folder, ""))
@@ -33,8 +32,8 @@ def folder_of(paths: Sequence[str], scenario_folder: str, writes: bool = False) 
     access = current_access()
     if access is None:
         return ""
-    allowed, working = access.writable if writes else access.readable, working_directory()
-    return "" if working and Path(os.path.realpath(working)).is_relative_to(allowed) else scenario_folder
+    working = working_directory()
+    return "" if working and Path(os.path.realpath(working)).is_relative_to(access.folder) else scenario_folder
 
 
 def _is_in(folder: str, path: str) -> bool:

@@ -183,17 +183,16 @@ class Performance:
         return Line(f"kubectl apply -f {step.applied_path or '-'}", printed(output))
 
     def _run(self, line: str) -> Line:
-        paths = in_script(line)
-        with self._using(paths.readable, writes=bool(paths.writable)):
+        with self._using(in_script(line).readable):
             return run_line(self.lab, line, self.wait)
 
     @contextmanager
-    def _using(self, paths: Sequence[str], writes: bool = False) -> Iterator[None]:
+    def _using(self, paths: Sequence[str]) -> Iterator[None]:
         """Run a block in the folder that has a command's paths, and within the scenario's limits."""
         scenario = self.scenario
         number = 1 + sum(not asks for _step, asks in self._slides_of[: self.page.number])
         place = _("{name}, step {number}").format(name=scenario.name, number=number)
-        with limited(scenario.access, place), relative_to(folder_of(paths, scenario.folder, writes)):
+        with limited(scenario.access, place), relative_to(folder_of(paths, scenario.folder)):
             yield
 
     def _check(self, step: ScenarioStep) -> list[Check]:

@@ -27,7 +27,7 @@
 The parts of a step run in this order: view, predict, images, files, install, apply, do, wait, expect. A view stays
 until another step names one. `do` takes one line or a list of lines, which `k8slab.notebook.lab.scenario.lines`
 describes. Paths are relative to the scenario file, and after a step with `files` to the terminal's directory. Unless
-the user trusts the file, it has the limits of `k8slab.notebook.lab.scenario.access`.
+the user trusts the file, it has the limits of `k8slab.notebook.lab.scenario.readable_files`.
 """
 
 from __future__ import annotations
@@ -46,9 +46,10 @@ from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.documents import DocumentError, explain, load_own
 from k8slab.notebook.lab.naming import names_path
 from k8slab.notebook.lab.scenario.access import ScenarioError as ScenarioError
-from k8slab.notebook.lab.scenario.access import access_for, limited
+from k8slab.notebook.lab.scenario.access import limited
 from k8slab.notebook.lab.scenario.lines import KUBECTL, TRAFFIC, check_line
 from k8slab.notebook.lab.scenario.paths import on_node
+from k8slab.notebook.lab.scenario.readable_files import access_for
 from k8slab.notebook.terminal.untrusted_access import UntrustedAccess
 from k8slab.programs.runtime.program import Program
 from k8slab.widgets.options import MODES, WALKTHROUGH, checked
@@ -189,12 +190,13 @@ def find(name: str | Path, trust: bool = False) -> Scenario:
         raise ScenarioError(f"there is no scenario {str(name)!r}: choose one of {', '.join(names())}, or name a file")
     folder = os.path.abspath(path.parent)
     try:
-        found = read(textfile.read(path), str(path), folder)
+        text = textfile.read(path)
     except OSError as error:
         raise ScenarioError(f"cannot open {path}: {error.strerror}") from None
+    found = read(text, str(path), folder)
     if trust:
         return found
-    access = access_for(folder)
+    access = access_for(Path(folder, path.name), text)
     # A file can set its own `folder`, which must not widen its access.
     with limited(access, found.name):
         access.check_folder(found.folder)
