@@ -47,6 +47,13 @@ class UntrustedAccess(ABC):
     def _file_refusal(self, path: Path) -> str:
         """Return why a regular file in the folder may not be read, or "". Raises OSError."""
 
+    @abstractmethod
+    def _directory_refusal(self, path: Path, reason: str) -> str:
+        """Return why a directory may not be read, given the reason for one of its files.
+
+        An audience may see the error, so it must not name a file that is not the scenario's.
+        """
+
     def is_hidden(self, path: Path) -> bool:
         """Return whether a path in the folder is neither read nor listed, whatever it holds."""
         return any(part.startswith(".") for part in path.relative_to(self.folder).parts)
@@ -84,7 +91,8 @@ class UntrustedAccess(ABC):
             return _("{path} is hidden. Use a file or folder whose name does not start with a dot.").format(path=path)
         try:
             if path.is_dir():
-                return next(filter(None, map(self._entry_refusal, self._entries(path))), "")
+                reason = next(filter(None, map(self._entry_refusal, self._entries(path))), "")
+                return reason and self._directory_refusal(path, reason)
             if path.is_file():
                 return self._file_refusal(path)
         except OSError as error:

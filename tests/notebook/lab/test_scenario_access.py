@@ -186,12 +186,12 @@ def home(root, monkeypatch):
 #: Steps that read one of `FILES`, relative to the folder `private`, and the file that is refused first.
 READERS = [
     ([SHOW + " --from-file=notes.txt"], "notes.txt"),
-    ([SHOW + " --from-file=app"], "app/kustomization.yaml"),
+    ([SHOW + " --from-file=app"], "app"),
     ([SHOW + " --from-env-file=notes.txt"], "notes.txt"),
     (["kubectl cp notes.txt p:/tmp/n", "kubectl exec p -- cat /tmp/n"], "notes.txt"),
-    (["kubectl kustomize app"], "app/kustomization.yaml"),
-    (["kubectl version; helm template x chart"], "chart/Chart.yaml"),
-    (["kubectl version; docker build build"], "build/Dockerfile"),
+    (["kubectl kustomize app"], "app"),
+    (["kubectl version; helm template x chart"], "chart"),
+    (["kubectl version; docker build build"], "build"),
     (["kubectl config view --kubeconfig=config"], "config"),
     (["kubectl get pods -o go-template-file=notes.txt"], "notes.txt"),
     ([{"expect": {SHOW + " --from-file=notes.txt": "NOTE"}}], "notes.txt"),
@@ -202,7 +202,7 @@ READERS = [
 def test_other_files_than_manifests_need_a_folder_of_its_own(play, root, steps, named):
     with refused(root / "private" / named) as error:
         play(*steps, path="private/talk.yaml")
-    assert "which the scenario does not name. Move the scenario" in str(error.value)
+    assert "that the scenario does not name. Move the scenario" in str(error.value)
     assert SECRET in play(*steps, path="private/talk.yaml", about="app, build, chart, config, notes.txt")
 
 
@@ -210,13 +210,14 @@ def test_other_files_than_manifests_need_a_folder_of_its_own(play, root, steps, 
     "step", [SHOW + " --from-file=.", "kubectl apply -R -f .", "kubectl cp . p:/tmp", {"apply": "."}]
 )
 def test_a_folder_with_other_files_is_not_read_whole(play, root, step):
-    with refused(root / "private/app/kustomization.yaml"):
+    with refused(f"{root / 'private'} holds more than manifests") as error:
         play(step, path="private/talk.yaml")
+    assert not re.search(r"notes|kustomization", str(error.value))
 
 
 def test_the_setting_files_needs_a_folder_of_its_own(play, root):
     steps = {"path": "private/talk.yaml", "lab": {"files": ".", "workers": 0}}
-    with refused(root / "private/app/kustomization.yaml"):
+    with refused(f"{root / 'private'} holds more than manifests"):
         play(SHOW + " --from-file=notes.txt", **steps)
     assert SECRET in play(SHOW + " --from-file=notes.txt", **steps, about="app build chart config notes.txt")
 
@@ -274,8 +275,8 @@ def test_a_link_is_judged_by_its_target(play, root):
     Path("private/links").mkdir()
     Path("private/links/loop").symlink_to(".")
     Path("private/links/web.yaml").symlink_to("../notes.txt")
-    for path in ("links", "links/web.yaml"):
-        with refused(root / "private/notes.txt"):
+    for path, named in (("links", "links"), ("links/web.yaml", "notes.txt")):
+        with refused(root / "private" / named):
             play(f"{SHOW} --from-file={path}", path="private/talk.yaml")
 
 
@@ -321,7 +322,7 @@ def test_a_courses_scenario_reads_only_what_learners_get(play, root, course):
     for name in course:
         with refused(root / "course" / name):
             play(f"{SHOW} --from-file=../{name}", path=talk)
-    with refused(root / "course/grading/task/answer.yaml"):
+    with refused(root / "course/grading/task"):
         play("kubectl apply -f task", path="course/grading/talk.yaml")
     with refused(root / "private/notes.txt"):
         play(SHOW + " --from-file=private/notes.txt", path=talk)
@@ -384,6 +385,15 @@ def test_later_commands_find_a_written_file_on_the_node(play, home):
     ]
     assert play(*steps, path="talk.yaml").endswith("a\nb")
     assert tree() == before
+
+
+def test_a_recorded_demo_plays_among_other_files(home):
+    write({"page.txt": "my page", "Downloads/marks.csv": SECRET})
+    lab = Lab(workers=1)
+    lab.kubectl("create configmap page --from-file=page.txt", echo=False)
+    lab.kubectl("get configmap page -o yaml", echo=False)
+    scenario = find(lab.export("Downloads/demo.yaml"))
+    assert "my page" in rehearse(lab_for(scenario, Lab), scenario)[-1].lines[-1].output
 
 
 def test_a_stopped_step_is_undone_and_an_edited_file_is_kept(running, root):

@@ -15,7 +15,6 @@ from k8slab.base.storage.folders import is_shared
 from k8slab.errors import K8sLabError
 from k8slab.kube.api import yaml_reader
 from k8slab.kube.api.documents import load_own, map_at
-from k8slab.notebook.lab.files.folder import listed
 from k8slab.notebook.terminal.host_disk import MAX_TEXT
 from k8slab.notebook.terminal.host_paths import home_directory
 from k8slab.notebook.terminal.untrusted_access import UntrustedAccess
@@ -62,12 +61,13 @@ def _why_not_own(file: Path, text: str) -> str:
     except OSError as error:
         return _("{path} cannot be read: {reason}.").format(path=folder, reason=error.strerror)
     expected = {file.name, *(file.stem + suffix for suffix in _EXPORTS)}
-    others = [name for name in names if not (name in expected or _is_incidental(name) or _is_named(name, text))]
+    if all(name in expected or _is_incidental(name) or _is_named(name, text) for name in names):
+        return ""
     reason = _(
-        "{folder} also holds {names}, which the scenario does not name. Move the scenario and its files into a new "
-        "folder. If these are its files, list their names in a comment of the scenario."
+        "{folder} holds files that the scenario does not name. Move the scenario and its files into a new folder. "
+        "If all are its files, list their names in a comment of the scenario."
     )
-    return reason.format(folder=folder, names=listed(others)) if others else ""
+    return reason.format(folder=folder)
 
 
 def _is_incidental(name: str) -> bool:
@@ -101,6 +101,9 @@ class _InOwnFolder(UntrustedAccess):
             return _("{path} is hidden. Add its name to the scenario in a comment.").format(path=path)
         return ""
 
+    def _directory_refusal(self, path: Path, reason: str) -> str:
+        return reason
+
 
 class _Loose(UntrustedAccess):
     """The limits of a scenario among other files, of which it reads only manifests."""
@@ -121,6 +124,10 @@ class _Loose(UntrustedAccess):
         else:
             return ""
         return reason.format(path=path, remedy=self._problem)
+
+    def _directory_refusal(self, path: Path, reason: str) -> str:
+        text = _("{path} holds more than manifests, so only a scenario in a folder of its own may read it. {remedy}")
+        return text.format(path=path, remedy=self._problem)
 
 
 def _objects_in(path: Path) -> list[Any]:
@@ -184,6 +191,10 @@ class _InCourse(UntrustedAccess):
         except K8sLabError as error:
             reason = _("{path} may be read only if learners get it, but the course is invalid: {error}.")
             return reason.format(path=path, error=error)
+
+    def _directory_refusal(self, path: Path, reason: str) -> str:
+        text = _("{path} holds files that the course {folder} does not give to its learners. Name each file instead.")
+        return text.format(path=path, folder=self.folder)
 
     def _not_released(self, path: Path) -> str:
         reason = _(
