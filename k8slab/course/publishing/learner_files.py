@@ -1,4 +1,7 @@
-"""The test of whether a course's learners get a file exactly as it is."""
+"""The test of whether a course's learners get a file exactly as it is.
+
+`k8slab.notebook.lab.scenario.readable_files` finds `LearnerFiles` by name, to limit a course's scenario.
+"""
 
 from __future__ import annotations
 

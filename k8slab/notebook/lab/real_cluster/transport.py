@@ -52,12 +52,14 @@ class Transport:
 
     def __init__(self, cluster: dict[str, Any], user: dict[str, Any], timeout: httpx.Timeout) -> None:
         self.ending, self._lock = threading.Event(), threading.Lock()
-        server = cluster["server"] if "://" in cluster["server"] else f"http://{cluster['server']}"
         has_tls = uses_tls(cluster)
         self._authority = pem_of(cluster, "certificate-authority") if has_tls else b""
         self._verifies = not cluster.get("insecure-skip-tls-verify")
         self._credentials = Credentials(user if has_tls else {}, cluster)
         self._extensions = {"sni_hostname": cluster["tls-server-name"]} if "tls-server-name" in cluster else {}
+        server = cluster["server"]
+        if "://" not in server:
+            server = f"http://{server}"
         proxy = cluster.get("proxy-url") or environment_proxy(server)
         self._options = {"base_url": server, "proxy": proxy, "timeout": timeout, "headers": _headers(user)}
         #: A client for each client certificate, because a connection keeps the certificate that it was opened with.
