@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path, PurePosixPath
 from typing import Any
 
-from k8slab.base import storage
+from k8slab.base import storage, textfile
 from k8slab.base.i18n import language, using
 from k8slab.base.i18n.editions import LANGUAGE, editions
 from k8slab.course.publishing.folder import RELEASED, fingerprint, prepare, released_files
@@ -22,6 +22,7 @@ from k8slab.course.structure.marked_cells import read_notebook
 from k8slab.course.structure.release import LESSON, release, release_notebook, with_original, write_notebook
 from k8slab.course.structure.syllabus import COURSE_FILE, LESSONS, OUTLINE, REPLAY, SUPPORT, Course, read_course
 from k8slab.course.translation import edition
+from k8slab.kube.api import yaml_reader
 
 #: The files that a release writes into its hidden folder.
 RECORDS = (RELEASED, COURSE_FILE, LANGUAGE, OUTLINE, REPLAY, STAMP)
@@ -32,9 +33,16 @@ LINK = re.compile(r"(?<!!)\[(?P<text>[^\]]*)\]\((?P<path>[^):#\s]+)(?P<fragment>
 def release_course(source: Path | None, out: Path) -> None:
     """Write the learners' version of a course (by default the bundled one) to a folder.
 
-    An earlier release in that folder is replaced. Raises CourseError if the folder has anything else.
+    An earlier release in that folder is replaced. Raises CourseError if the folder has anything else, or if the course
+    file repeats a key.
     """
     _require_release(out)
+    file = read_course(source).file
+    try:
+        # Reading a course only warns, so that a learner's copy opens. A release would lack the first key's lessons.
+        yaml_reader.load(textfile.read(file), on_repeat=yaml_reader.refuse)
+    except yaml_reader.YamlError as error:
+        raise CourseError(f"{file}, {error}") from None
     with storage.writing_folder(out, sync=False, replace=True) as staged:
         # Naming the bundled course keeps its instructions for submitting.
         prepare(staged, source or content())
