@@ -131,7 +131,8 @@ class Stage(Explanation):
             theme: ``"auto"``, ``"light"`` or ``"dark"``.
             notes: Whether the presenter's notes are available.
             trust: Whether a file's commands may use any file or URL that they name, as if you had typed them. Otherwise
-                they can only read the scenario's folder or course, and create files in its folder.
+                they write no real file, and read only manifests, a folder of the scenario's own, or what the learners
+                of its course get.
             **traits: The widget's traits, such as ``layout``.
 
         Returns:

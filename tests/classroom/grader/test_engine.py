@@ -14,6 +14,7 @@ from k8slab.classroom.grader.workers import engine
 @pytest.fixture
 def run(template, monkeypatch, tmp_path):
     monkeypatch.setattr(engine, "Template", lambda: contextlib.nullcontext(template))
+    monkeypatch.setenv(engine.TRUST_VARIABLE, "1")  # This machine may have no jail.
     monkeypatch.chdir(tmp_path)
     (tmp_path / "work/parts").mkdir(parents=True)
 
@@ -41,6 +42,17 @@ def test_output_is_logged_and_files_next_to_the_notebook_are_there(run, tmp_path
     assert {"next to it\n", "False"} <= set(caplog.messages)
     assert out.getvalue() == "next to it\n"
     run("open('a.txt').read()", cwd=tmp_path / "work/parts")
+
+
+def test_without_a_jail_a_notebook_runs_only_with_trust(run, monkeypatch):
+    monkeypatch.setattr("k8slab.classroom.grader.workers.session.weakest", lambda _tiers: "process")
+    out = io.StringIO()
+    monkeypatch.delenv(engine.TRUST_VARIABLE, raising=False)
+    with pytest.raises(engine.K8sLabError, match="K8SLAB_TRUST=1"):
+        run("print('first')", stdout_file=out)
+    monkeypatch.setenv(engine.TRUST_VARIABLE, "1")
+    run("print('second')", stdout_file=out)
+    assert out.getvalue() == "second\n"
 
 
 def executed(cells, engine_name):

@@ -15,17 +15,21 @@ from typing import IO, Any
 
 from nbformat import NotebookNode, from_dict
 
+from k8slab.classroom.grader.jail import isolation
 from k8slab.classroom.grader.jail.meter import Allowance
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.classroom.grader.workers.run_cache import Player
 from k8slab.classroom.grader.workers.session import Session
 from k8slab.course.exercises import stored_files
 from k8slab.course.exercises.shell import is_skipped
+from k8slab.errors import K8sLabError
 
 #: Seconds of CPU time for a whole notebook, unless ``--execution-timeout`` is given.
 TIMEOUT = 300
 #: Limits for the copy of the notebook's folder.
 MAX_FILES, MAX_BYTES = 1_000, 64 * 2**20
+#: papermill's command has no flag for an engine, so this variable takes the place of `--trust`.
+TRUST_VARIABLE = "K8SLAB_TRUST"
 
 logger = logging.getLogger("papermill")
 
@@ -77,6 +81,11 @@ class _CellRunner:
         seconds = execution_timeout if execution_timeout and execution_timeout > 0 else None
         total = seconds * len(cells) if seconds else TIMEOUT
         with Template() as template, contextlib.closing(Session(template, total, is_rich=True)) as own:
+            if own.tier == isolation.TIERS[-1] and os.environ.get(TRUST_VARIABLE) != "1":
+                raise K8sLabError(
+                    "this machine cannot isolate the notebook, which needs Linux with Landlock. It would run with your "
+                    f"permissions. If you trust it, set the environment variable {TRUST_VARIABLE}=1"
+                )
             if folder := _folder(input_path):
                 _provide(own, folder)
             for count, (number, cell) in enumerate(cells, 1):
