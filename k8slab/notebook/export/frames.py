@@ -6,10 +6,9 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any
 
 from k8slab.engine.cluster.faults.power import off_after
-from k8slab.kube.api.core_v1 import PodStatus
-from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.notebook.export.namespace import is_within
-from k8slab.widgets.encoder import EVENTS, Encoder, Filter
+from k8slab.notebook.export.other_pods import OtherPods
+from k8slab.widgets.encoder import EVENTS, PODS, Encoder, Filter
 
 if TYPE_CHECKING:
     from k8slab.base.sim.journal import Entry
@@ -19,11 +18,9 @@ if TYPE_CHECKING:
     from k8slab.notebook.export.moment import Moment
     from k8slab.widgets.message import Message
 
-_UNCOUNTED = "kube-system"
-
 
 class NamespaceFilter(Filter):
-    """Shows one namespace, or with "" all. The Pods of the others stay without names, to fill the nodes' bars.
+    """Shows one namespace, or with "" all. Of the other Pods it keeps only what fills the nodes' bars.
 
     ``mask`` converts the taints, which are the only free text in the board's binary messages.
     """
@@ -32,15 +29,13 @@ class NamespaceFilter(Filter):
         super().__init__()
         self._namespace, self._mask = namespace, mask
         self._keys: set[str] = set()  # the facts that are recorded
+        self.others = OtherPods(namespace)
 
     def pod(self, pod: Any) -> Any:
         """Return what is recorded of a Pod."""
-        if is_within(pod.metadata.namespace, self._namespace):
+        if is_within(pod.metadata.namespace, self._namespace) or not pod.metadata.name:
             return pod
-        # The board's summary counts all Pods except those of kube-system, and should count only those that it shows.
-        namespace = "" if self._namespace == _UNCOUNTED else _UNCOUNTED
-        status = pod.status and PodStatus(phase=pod.status.phase, conditions=pod.status.conditions)
-        return pod.replace(metadata=ObjectMeta(name="", namespace=namespace), status=status)
+        return self.others.at_start(pod)
 
     def node(self, node: Any) -> Any:
         """Return what is recorded of a node."""
@@ -71,8 +66,10 @@ class RecordedFeed:
     def __init__(
         self, cluster: Cluster, namespace: str = "", shows_causes: bool = False, shown: Filter | None = None
     ) -> None:
-        self._encoder = Encoder(cluster, 0, shows_causes, shown or NamespaceFilter(namespace))
-        self._namespace, self._start = namespace, 0
+        shown = shown or NamespaceFilter(namespace)
+        self._encoder = Encoder(cluster, 0, shows_causes, shown)
+        self._others = shown.others if namespace and isinstance(shown, NamespaceFilter) else None
+        self._store, self._namespace, self._start = cluster.store, namespace, 0
 
     def begin(self, moment: Moment, earlier: Iterable[Entry]) -> list[Message]:
         """Return the snapshot of a moment. The ``earlier`` inputs tell which nodes were powered off."""
@@ -81,11 +78,14 @@ class RecordedFeed:
             if entry.kind == "fault":
                 off = dict.fromkeys(off_after(entry, off))
         self._start = moment.time
+        if self._others:
+            self._others.begin(self._store.range(PODS, revision=moment.revision))
         snapshot = self._encoder.snapshot(moment.revision, moment.time, off, moment.records)
         return [self._within_namespace(snapshot), self._encoder.names()]
 
     def advance(self, changes: Iterable[tuple[int, Event]], inputs: Iterable[Entry], end: Moment) -> list[Message]:
         """Return the message for changes and inputs, which moves the clock to ``end``."""
+        changes = self._others.summed(changes) if self._others else changes
         without_events = ((time, change) for time, change in changes if not change.kv.key.startswith(EVENTS))
         out = self._encoder.frame(without_events, inputs, self._start)
         out.at(end.time)

@@ -16,8 +16,7 @@ from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.public_words import PublicWords
 from k8slab.notebook.export.secret_patterns import generated_parts
 from k8slab.notebook.export.secret_scan import SecretScan
-from k8slab.notebook.export.secret_values import Place, Reach, SecretValues, replaced
-from k8slab.notebook.export.spellings import Spellings, Text
+from k8slab.notebook.export.secret_values import Place, Placeholders, Reach, SecretValues, replaced
 
 if TYPE_CHECKING:
     from k8slab.base.sim.user_actions import TypedCommand
@@ -43,7 +42,7 @@ class Sources(NamedTuple):
         commands: a lab's commands, with their input, output and files.
         scripts: further commands.
         texts: further texts, such as captions and output.
-        secrets: the Secrets that the API server may never have got, as plain data.
+        secrets: the Secrets and other objects that the API server may never have got, as plain data.
     """
 
     commands: Iterable[TypedCommand] = ()
@@ -78,7 +77,6 @@ class ReplayMask:
         self._is_on, self._is_strict = is_on, is_strict
         self._masked: dict[str, str] = {}  # The summaries of objects repeat most of their texts.
         self._places: dict[str, list[Place]] = {}
-        self._listed: dict[str, None] = {}
 
     def for_cluster(self, cluster: Cluster) -> ReplayMask:
         """Return the mask with the same options and sources for a cluster, such as that of another history."""
@@ -92,9 +90,9 @@ class ReplayMask:
             self._masked[text] = self._drawn(without_output(text))
         return self._masked[text]
 
-    def typed(self, text: str, mask: str = MASK, encoded_mask: str = MASK) -> str:
+    def typed(self, text: str, placeholders: Placeholders | None = None) -> str:
         """Mask the secrets in a command, its output, a file or a caption, unless the option `mask` is off."""
-        return replaced(text, self._places_in(text), mask, encoded_mask) if self._is_on else text
+        return replaced(text, self._places_in(text), placeholders) if self._is_on else text
 
     def html(self, html: str) -> str:
         """Mask the texts in a view's HTML, and leave its markup as it is. The view leaves out containers' output."""
@@ -115,10 +113,14 @@ class ReplayMask:
             end = 0
             for place in self._places_in(text):
                 if place.end > end:
-                    self._listed[place.value], end = None, place.end
+                    end = place.end
                     what = self._values.description(place.value, text)
                     lines.append(_("{what} in {place}").format(what=what, place=name))
         return list(dict.fromkeys(lines))
+
+    def descriptions(self, values: Iterable[str]) -> list[str]:
+        """Return what some secrets are, without quoting them."""
+        return list(dict.fromkeys(map(self._values.description, values)))
 
     # -- The finished file --------------------------------------------------------------------------------------------
 
@@ -128,40 +130,33 @@ class ReplayMask:
 
     def swept(self, text: str) -> str:
         """Mask the values that no part of a file may have. This suits any string, also one that a program reads."""
-        return replaced(text, self._values.places(text, Reach.EVERYWHERE), MASK, MASK) if self._is_on else text
+        return replaced(text, self._values.places(text, Reach.EVERYWHERE)) if self._is_on else text
 
     def swept_svg(self, svg: str) -> str:
         """Return an image after `swept` has masked its texts."""
         return _in_markup(svg, self.swept) if self.may_be_in(svg) else svg
 
-    def check(self, texts: Iterable[str]) -> list[str]:
-        """Search the texts of a finished file for the secrets. Return a remark for each ordinary word among them.
+    def left_in(self, texts: Iterable[str]) -> str:
+        """Return the description of a password that the texts of a finished file still have, or ""."""
+        value = self._values.left_in(texts) if self._is_on else None
+        return "" if value is None else self._values.description(value)
 
-        Raises ExportError if the file has a value that is masked everywhere.
-        """
-        if not self._is_on:
-            return []
-        texts = list(dict.fromkeys(texts))
-        whole = "\n".join(texts)
-        for text in texts if self.may_be_in(whole) else ():
-            for place in self._values.places(text, Reach.EVERYWHERE):
-                problem = _(
-                    "the file is not written, because it would still hold {what}: "
-                    "export a lab without that value, or use mask=False or --no-mask and do not publish the file"
-                )
-                raise ExportError(problem.format(what=self._values.description(place.value)))
-        ordinary = [value for value in self._listed if self._values.reach(value) is not Reach.EVERYWHERE]
-        searched = Text(whole if ordinary else "")
-        kept = [self._values.description(value) for value in ordinary if any(Spellings(value).as_word(searched))]
-        remark = _("Not masked everywhere: {what} is short, a common word or part of a name, so the file still has it.")
-        return [remark.format(what=what) for what in dict.fromkeys(kept)]
+    def check(self, texts: Iterable[str]) -> None:
+        """Raise ExportError if the texts of a finished file still have a password."""
+        if what := self.left_in(texts):
+            problem = _(
+                "the file is not written, because it would still hold {what}, which is too short to replace, or is "
+                "also a name, an image or another word of the file: repeat the lab with a distinctive value, "
+                "or use mask=False or --no-mask if this one is not confidential"
+            )
+            raise ExportError(problem.format(what=what))
 
     # -- The secrets --------------------------------------------------------------------------------------------------
 
     def _drawn(self, text: str) -> str:
         text = _PRIVATE_CHANGE.sub(rf"\1 = {MASK}", text)
         places = [one for one in self._places_in(text) if self._is_on or self._values.is_of_secret(one.value)]
-        return self.scope.text(replaced(text, places, MASK, MASK))
+        return self.scope.text(replaced(text, places))
 
     def _places_in(self, text: str) -> list[Place]:
         if text not in self._places:
@@ -182,8 +177,14 @@ class ReplayMask:
         for script in self._sources.scripts:
             scan.command(script)
         scan.data([*self._sources.texts, *self._sources.secrets])
-        latest = [*{version.key: version.value for version in self.scope.versions}.values(), self._cluster.setup]
-        values = SecretValues(scan, lambda: PublicWords(latest, paths, scan.syntax))
+        latest = {version.key: version for version in self.scope.versions}.values()
+        everything = [*(one.value for one in latest), self._cluster.setup]
+        own = (one.value for one in latest if not self.scope.is_built_in(one))
+        values = SecretValues(
+            scan,
+            lambda: PublicWords(everything, paths, scan.syntax),
+            lambda: PublicWords(own, paths, scan.syntax, common=frozenset()),
+        )
         if self._is_strict:
             values.add_unknown_arguments(printed)
         return values

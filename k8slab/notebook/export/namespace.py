@@ -92,7 +92,7 @@ class Scope:
             obj, home = version.value, _home_of(version.value)
             if obj.kind == "Event":
                 continue
-            if obj.kind == "Node" or home == self.namespace or self._is_built_in(version):
+            if obj.kind == "Node" or home == self.namespace or self.is_built_in(version):
                 public.update(_names_in(obj))
             elif not self.includes(home):
                 namespaces.add(home)
@@ -105,7 +105,8 @@ class Scope:
         words = {word for word in WORD.findall(" ".join(names)) if len(word) >= _MIN_LENGTH and not word.isdecimal()}
         return (words | namespaces) - set(WORD.findall(" ".join(public)))
 
-    def _is_built_in(self, version: Any) -> bool:
+    def is_built_in(self, version: Any) -> bool:
+        """Return whether one of the `versions` belongs to an object with which the cluster started."""
         write = self._cluster.trace.writes.get(version.create_revision)
         if write is None:  # The history was compacted.
             return _home_of(version.value).startswith("kube-")

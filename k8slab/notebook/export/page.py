@@ -44,12 +44,13 @@ _POLICY = (
 _JSON_STRING = re.compile(r'"(?:[^"\\]++|\\.)*+"')
 
 
-def masked_page(title: str, recording: Mapping[str, Any], mask: ReplayMask) -> tuple[str, list[str]]:
-    """Return the page of a recording without its secrets, and the remarks of `ReplayMask.check`, which may raise."""
+def masked_page(title: str, recording: Mapping[str, Any], mask: ReplayMask) -> str:
+    """Return the page of a recording without its secrets. Raises ExportError if one cannot be masked."""
     if mask.may_be_in(_json(recording)):
         recording = mapped(recording, cache(mask.swept))
-    page = page_html(mask.swept(title), recording)
-    return page, mask.check(_texts_of(page))
+    page = page_html(mask.typed(title), recording)
+    mask.check(_texts_of(page))
+    return page
 
 
 def _texts_of(page: str) -> Iterator[str]:

@@ -33,9 +33,13 @@ class PublicWords:
         objects: The last version of every object, also of deleted ones, and the cluster's set-up.
         names: Further names, such as those of files.
         syntax: The names of the programs, subcommands and flags in the commands.
+        common: Further words.
     """
 
-    def __init__(self, objects: Iterable[Any], names: Iterable[str], syntax: Iterable[str]) -> None:
+    def __init__(
+        self, objects: Iterable[Any], names: Iterable[str], syntax: Iterable[str], common: frozenset[str] = _COMMON
+    ) -> None:
+        self._common = common
         self._names, self._texts = set(names), set(syntax)
         self._visited: dict[int, object] = {}
         for obj in objects:
@@ -43,14 +47,14 @@ class PublicWords:
                 self._names.add(metadata.name or "")
             self._add(obj, "")
         self._all_names = "\n".join(self._names)
-        self._words = {*_WORD.findall(" ".join(self._texts)), *_WORD.findall(self._all_names), *_COMMON}
+        self._words = {*_WORD.findall(" ".join(self._texts)), *_WORD.findall(self._all_names), *common}
 
     def has(self, value: str) -> bool:
         """Return whether a value is a word of the cluster, the whole of a public field, or a part of a name."""
         if generated_parts(value):
             return value in self._all_names
         is_in_name = not value.isalpha() and value in self._all_names
-        return is_in_name or value in self._texts or value in self._words or value.lower() in _COMMON
+        return is_in_name or value in self._texts or value in self._words or value.lower() in self._common
 
     def has_words_of(self, text: str) -> bool:
         """Return whether each word of a text is public."""

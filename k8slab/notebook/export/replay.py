@@ -90,7 +90,8 @@ def replay_file(
             namespace = options["namespace"] or lab.namespace
             options["selected"] = _target(options["selected"], namespace, recording["cards"])
         title = str(title) or _("Replay of a Kubernetes cluster")
-        page, remarks = masked_page(title, {**recording, "options": options}, recorder.mask)
+        page = masked_page(title, {**recording, "options": options}, recorder.mask)
+    remarks = []
     if what_if and not (steps and steps["prepared"]):
         remarks.append(_("The replay has no what-if, because none of its steps has a suggested value."))
     return Exported(page, [*remarks, *log.remarks], log.secrets)

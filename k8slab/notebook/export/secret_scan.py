@@ -10,18 +10,17 @@ import posixpath
 import re
 import textwrap
 from base64 import b64decode
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from itertools import pairwise, takewhile
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import astuple
 from yaml import MappingNode, Node, SequenceNode
 
 from k8slab.base.i18n import _
-from k8slab.engine.cluster.persistence.packing import unpack
 from k8slab.kube.api import documents, yaml_reader
 from k8slab.notebook.export.secret_patterns import (
     ASSIGNED,
@@ -33,11 +32,6 @@ from k8slab.notebook.export.secret_patterns import (
 )
 from k8slab.notebook.export.shell_words import EXPANSION, simple_commands
 
-if TYPE_CHECKING:
-    from k8slab.base.sim.journal import Entry
-    from k8slab.engine.cluster.cluster import Cluster
-
-_PREFIX = "/registry/secrets/"
 #: A Secret's manifest in YAML or JSON, or the command or kustomization that creates one.
 _DEFINITION = re.compile(r"""kind[\\"'\s]*:[\\"'\s]*Secret\b|create\s+secret\s|secretGenerator""")
 #: For the types that Kubernetes fills in itself, the only confidential key. The others hold words such as "true".
@@ -47,7 +41,10 @@ _NO_VALUE = re.compile(
     r"\$(?-i:[A-Z_]+)|\$[({].*[)}]|\{\{.*\}\}|<[a-z].*>.*|true|false|null|none|~|\d+ bytes|data\+omitted|[.*=-]*",
     re.IGNORECASE | re.DOTALL,
 )
-_PLACEHOLDER = re.compile(r"\[?redacted\]?|cmVkYWN0ZWQ=", re.IGNORECASE)
+#: What an export or a twin has in place of a value, also in base64.
+_PLACEHOLDER = re.compile(r"\[?redacted\]?\d*|cmVkYWN0ZWQ[\w=]{1,5}|placeholder|cGxhY2Vob2xkZXI=", re.IGNORECASE)
+#: A setting of this name usually holds the name of a Secret, which may not exist.
+_SECRET_REFERENCE = re.compile(r"(?:existing|tls|pull|auth|cert)[_.-]?secret$", re.IGNORECASE)
 #: The flags that take a password, by a word that comes before them in the command.
 _PASSWORD_FLAGS = {
     **dict.fromkeys(("login", "sshpass", "mongo", "mongosh", "mongodump", "mongorestore"), "-p"),
@@ -81,6 +78,7 @@ class SecretScan:
     Attributes:
         found: each value, with a description that does not quote it.
         keys: each value of a Secret, with its keys there.
+        passwords: the values that are credentials. A Secret may also hold a user name, a host or a port.
         arguments: the arguments of commands and containers, and the values of their variables.
         syntax: the names of programs, subcommands and flags.
     """
@@ -88,6 +86,7 @@ class SecretScan:
     def __init__(self, secret_names: Container[str] = ()) -> None:
         self.found: dict[str, str] = {}
         self.keys: dict[str, set[str]] = {}
+        self.passwords: set[str] = set()
         self.arguments: dict[str, None] = {}
         self.syntax: set[str] = set()
         self._secret_names, self._depth = secret_names, 0
@@ -133,6 +132,8 @@ class SecretScan:
         if value and EXPANSION not in value and not _PLACEHOLDER.fullmatch(value):
             self.found[value] = _("a Secret's value")
             self.keys.setdefault(value, set()).add(key)
+            if is_credential_name(key) and not _NO_VALUE.fullmatch(value):
+                self.passwords.add(value)
             self.text(value)
 
     def file(self, text: str, path: str = "") -> None:
@@ -170,10 +171,12 @@ class SecretScan:
         for comment in re.findall(r"(?<!\S)#.*", script):
             self._patterns(comment)
 
-    def _add(self, value: str, what: str) -> None:
+    def _add(self, value: str, what: str, is_password: bool = True) -> None:
         value = _TAINT_EFFECT.sub("", value.strip())
         if EXPANSION not in value and not _NO_VALUE.fullmatch(value) and not _PLACEHOLDER.fullmatch(value):
             self.found.setdefault(value, what)
+            if is_password:
+                self.passwords.add(value)
 
     def _named(self, name: Any, value: Any) -> None:
         """Add a value if its name is that of a credential."""
@@ -181,7 +184,7 @@ class SecretScan:
             return
         is_credential = is_credential_name(name) or is_likely_credential(name, str(value))
         if is_credential and not self._is_reference(name, str(value)):
-            self._add(str(value), _(ASSIGNED).format(name=name))
+            self._add(str(value), _(ASSIGNED).format(name=name), not _SECRET_REFERENCE.search(name))
         elif name.lower() in _HEADERS and _CREDENTIALS.fullmatch(str(value)):
             self._add(str(value).rpartition(" ")[2], _("a token"))
 
@@ -192,7 +195,7 @@ class SecretScan:
         for one in suspects(text):
             name = text[max(0, one.start - 20) : one.start].rstrip("\"'=: ")
             if not self._is_reference(name, text[one.start : one.end]):
-                self._add(text[one.start : one.end], one.what)
+                self._add(text[one.start : one.end], one.what, not _SECRET_REFERENCE.search(name))
 
     def _argument(self, text: str) -> None:
         # A certificate is public, and the patterns find a private key.
@@ -269,7 +272,7 @@ class SecretScan:
             self._add(text.partition(":")[2], _(PASSWORD))
         elif reader[:1] == ["base64"] and not {"-d", "--decode"} & set(reader):
             # This is how Kubernetes' documentation prepares a value for a Secret's manifest.
-            self._add(text, _("a value for base64"))
+            self._add(text, _("a value for base64"), is_password=False)
 
     def _words(self, words: list[str], is_typed: bool) -> None:
         """Scan a command's words. The program may be any of them, as after `sudo` or `kubectl exec POD --`."""
@@ -332,7 +335,7 @@ class SecretScan:
             key, equals, literal = (value if equals else following).partition("=")
             self.secret_value(literal if equals else key, key)
         elif flag == "--docker-password":
-            self.secret_value(value if equals else following)
+            self.secret_value(value if equals else following, "password")
         elif ":" in word:
             self.secret(re.sub(r"^(-p|--patch)=?", "", word))
 
@@ -399,55 +402,3 @@ def _decoded(value: Any) -> str:
         return b64decode("".join(_as_text(value).split()), validate=True).decode()
     except ValueError:
         return _as_text(value)
-
-
-def included_secrets(cluster: Cluster) -> list[str]:
-    """List what a cluster's recipient can read: its present and deleted Secrets, and the inputs that look secret."""
-    with cluster.gate.lock:
-        present = {kv.key.removeprefix(_PREFIX) for kv in cluster.store.range(_PREFIX)}
-        deleted = [_("{name} (deleted)").format(name=name) for name in sorted(set(_written(cluster)) - present)]
-        places = set(_in_initial_state(cluster))
-        for entry in (*cluster.told, *cluster.journal):
-            places.update(_in_input(entry))
-        # A replay also brings back the Secrets that Pods created before the store's oldest revision.
-        unknown = [_("any Secret that was deleted over a day ago in lab time")] if cluster.store.compacted else []
-    return [*sorted(present), *deleted, *sorted(places), *unknown]
-
-
-def _written(cluster: Cluster) -> Iterator[str]:
-    """Yield the Secrets in the store's history, whoever wrote them, and those in the journal's requests."""
-    store = cluster.store
-    writes = [entry.kv for entry in store.entries(max(store.compacted, 1) + 1) if hasattr(entry, "kv")]
-    yield from (kv.key.removeprefix(_PREFIX) for kv in writes if kv.key.startswith(_PREFIX))
-    for entry in cluster.journal:
-        if entry.data.get("resource") == "secrets" and entry.name:
-            yield f"{entry.data.get('namespace')}/{entry.name}"
-
-
-def _in_initial_state(cluster: Cluster) -> Iterator[str]:
-    """Yield a line for each thing that looks secret in the objects that a twin or a restored lab began with."""
-    for record in unpack(cluster.origin[1]) if cluster.origin else ():
-        obj = record.get("object") if record["kind"] == "write" else None
-        # A Pod or a ReplicaSet would only repeat the template of its owner.
-        if obj and not record["key"].startswith(_PREFIX) and not obj["metadata"].get("ownerReferences"):
-            yield from _in_data(obj, f"{obj['kind'].lower()}/{obj['metadata']['name']}")
-
-
-def _in_input(entry: Entry) -> list[str]:
-    """Return a line for each thing that looks secret in a journal entry, unless the entry is a Secret."""
-    data = entry.data
-    if data.get("resource") == "secrets" and entry.name:
-        return []
-    if data.get("verb") == "write_file":
-        return _in_data(data, *data["targets"][1:])
-    is_named = entry.kind == "request" and entry.name
-    return _in_data(data, f"{data['resource']}/{entry.name}" if is_named else _("the input of a command"))
-
-
-def _in_data(data: Any, place: str, text: str | None = None) -> list[str]:
-    """Return a line for each thing that looks secret in some data. ``text`` is the file that the data writes."""
-    scan = SecretScan()
-    scan.data(data)
-    text = json.dumps(data, default=str) if text is None else text
-    kinds = [_("a Secret")] if scan.keys or _DEFINITION.search(text) else scan.found.values()
-    return [_("{what} in {place}").format(what=what, place=place) for what in kinds]

@@ -85,10 +85,20 @@ class Spellings:
             yield from self._truncated(text.text)
 
     def as_word(self, text: Text) -> Iterator[Span]:
-        """Yield the places at which the value is not a part of a longer word."""
+        """Yield the places at which the value is not a part of a longer word, which may have hyphens."""
+        return self._between(text, r"(?<![\w-])", r"(?![\w-])")
+
+    def as_part(self, text: Text) -> Iterator[Span]:
+        """Yield the places of `as_word`, and those in `a-VALUE`, `VALUE_1` or `-pVALUE`."""
+        # A number is also a part of many hashes and IP addresses.
+        before = r"(?<![A-Za-z0-9])(?<!\d\.)" if self.value[0].isdecimal() else "(?<![A-Za-z])"
+        after = r"(?![A-Za-z0-9]|\.\d)" if self.value[-1].isdecimal() else "(?![A-Za-z])"
+        return self._between(text, rf"{before}|(?<=(?<![\w-])-[A-Za-z])|(?<=%[0-9A-F]{{2}})", after)
+
+    def _between(self, text: Text, before: str, after: str) -> Iterator[Span]:
         for form in self._forms:
             if form in text.text:
-                pattern = rf"(?:(?<![\w-])|(?<=\\n)){re.escape(form)}(?![\w-])"
+                pattern = rf"(?:{before}|(?<=\\[nt])){re.escape(form)}{after}"
                 yield from (found.span() for found in re.finditer(pattern, text.text))
 
     def in_base64(self, text: Text, is_long: bool) -> Iterator[Span]:

@@ -78,7 +78,8 @@ def _picture(lab: Lab, is_masked: bool, **options: Any) -> Exported:
     with lab.lock:
         mask = lab_mask(lab, "", is_masked)
         svg = mask.swept_svg(picture_svg(lab, **options))
-        return Exported(svg, mask.check(drawn_texts(svg)))
+        mask.check(drawn_texts(svg))
+        return Exported(svg)
 
 
 def _write_video(path: Path, make: Callable[[], Video], is_masked: bool) -> Path:
@@ -88,13 +89,13 @@ def _write_video(path: Path, make: Callable[[], Video], is_masked: bool) -> Path
     except ImportError:
         raise missing_extra(path.name, "video") from None
     video = make()
-    images, remarks = list(images_of(video)), list(video.remarks)
+    images = list(images_of(video))
     if video.mask:
         images = [image._replace(svg=video.mask.swept_svg(image.svg)) for image in images]
         # A frame's texts are searched together, because a value may be wrapped over two lines.
-        remarks[:0] = video.mask.check("\n".join(drawn_texts(image.svg)) for image in images)
+        video.mask.check("\n".join(drawn_texts(image.svg)) for image in images)
     cut = [_("A caption is too long for its frame, and is cut: shorten it, or split its step.")]
-    _report(video.secrets, [*remarks, *cut * any(image.is_cut for image in images)], is_masked)
+    _report(video.secrets, [*video.remarks, *cut * any(image.is_cut for image in images)], is_masked)
     return _save(path, encode(images, path.suffix.lower()))
 
 

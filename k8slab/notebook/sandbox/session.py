@@ -10,8 +10,9 @@ from typing import Any
 from k8slab.base.i18n import _
 from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
+from k8slab.notebook.export.masked_cluster import MaskedCluster, masked_cluster
+from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.public_commands import is_public
-from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.sandbox import added_files, faults, limits, presets, share_link
 from k8slab.notebook.sandbox.saved_file import MAX_FILE, Extras, Opened, open_file, with_extras
@@ -40,6 +41,8 @@ class Sandbox:
         self._requested = ""
         #: The version and the parts of each fork's last saved lab, so that only its changes are encoded again.
         self._cache: dict[Lab, tuple[object, savedlab.Parts]] = {}
+        #: The version of the lab that was shared last and its masked copy, because each key in the question shares it.
+        self._masked: tuple[object, MaskedCluster] | None = None
 
     def choices(self) -> dict[str, dict[str, str]]:
         """Return the titles of the clusters and sample applications, by name."""
@@ -132,7 +135,7 @@ class Sandbox:
             self.lab.pause()
         for widget in self._widgets.values():
             widget.close()
-        self._widgets, self._cache = {}, {}
+        self._widgets, self._cache, self._masked = {}, {}, None
 
     def status(self, panes: list[str]) -> dict[str, Any]:
         """Return the model IDs of the widgets for some panes, the lab time, and a version that each input changes."""
@@ -172,20 +175,44 @@ class Sandbox:
 
     def _saved_lab(self, lab: Lab) -> savedlab.Parts:
         with lab.lock:
-            version = (lab.cluster, lab.now, len(lab.cluster.journal))
+            version = _version_of(lab)
             saved_version, parts = self._cache.get(lab, (None, None))
             if parts is None or saved_version != version:
                 parts = savedlab.parts(lab.cluster, parts, is_public)
                 self._cache[lab] = (version, parts)
         return parts
 
-    def share(self, question: str = "") -> dict[str, Any]:
-        """Return the link and the file of the cluster, without the editor's text and the command history."""
+    def share(self, question: str = "", mask: bool = True) -> dict[str, Any]:
+        """Return the link and the file of the cluster, without the editor's text and the command history.
+
+        ``secrets`` describes the values that placeholders replace. With an ``error``, the link and the file are empty.
+        A twin has a real cluster's data, so it is masked whatever ``mask`` says.
+        """
         lab, question = self.lab, limits.checked_question(question)
+        secrets: list[str] = []
         with lab.lock:
-            file = _file(Extras(namespace=lab.namespace, question=question), self._saved_lab(lab))
-            link, secrets = share_link.create_link(lab, question), included_secrets(lab.cluster)
-        return {"link": link, "file": file, "secrets": secrets, "isTooLarge": len(file) > MAX_FILE}
+            is_twin = bool(lab.cluster.images.imported or lab.cluster.images.dump)
+            result = {"link": "", "file": "", "secrets": secrets, "isTooLarge": False, "isTwin": is_twin, "error": ""}
+            if mask or is_twin:
+                try:
+                    masked = self._masked_cluster()
+                except ExportError as error:
+                    return result | {"error": str(error)}
+                question = masked.mask(question)[: limits.MAX_QUESTION]
+                secrets += masked.secrets
+                if masked.cluster is not lab.cluster:
+                    lab = Lab._of(masked.cluster)
+                    lab.namespace = self.lab.namespace
+            saved = self._saved_lab(lab) if lab is self.lab else savedlab.parts(lab.cluster)
+            file = _file(Extras(namespace=lab.namespace, question=question), saved)
+            link = share_link.create_link(lab, question)
+        return result | {"link": link, "file": file, "isTooLarge": len(file) > MAX_FILE}
+
+    def _masked_cluster(self) -> MaskedCluster:
+        version = _version_of(self.lab)
+        if self._masked is None or self._masked[0] != version:
+            self._masked = version, masked_cluster(self.lab.cluster)
+        return self._masked[1]
 
     def export(self, kind: str, mask: bool = True, title: str = "", start: str = "", end: str = "") -> dict[str, Any]:
         """Return the "replay" or the "scenario" of the board's lab. Empty times mean its whole history."""
@@ -229,6 +256,10 @@ class Sandbox:
         player = player_of(self.lab)
         player.held = False
         player.use()
+
+
+def _version_of(lab: Lab) -> object:
+    return lab.cluster, lab.now, len(lab.cluster.journal)
 
 
 def _file(extras: Extras, shown: savedlab.Parts, *forks: savedlab.Parts) -> str:

@@ -230,7 +230,7 @@ export class Replica {
       node.count += sign;
       this.request(node, slot, sign);
     }
-    if (!this.theirs[slot]) this.counts[this.state[slot]] += sign;
+    if (!this.theirs[slot] && this.spaceOf(slot)) this.counts[this.state[slot]] += sign;
     this.spread[this.space[slot]] += sign;
   }
 

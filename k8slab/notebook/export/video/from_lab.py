@@ -87,7 +87,7 @@ def lab_video(
         found = walkthrough(cluster, first, last) if lab._help.shows_causes else None
         entries = shown_entries(cluster, found, replay_mask, has_scene) if found else []
         plan = _plan(lab, first, last, entries, log.entries, is_still)
-        title = replay_mask.swept(str(title))
+        title = replay_mask.typed(str(title))
         frames = [Frame([title], None, reading_time([title]))] if title and not is_still else []
         pictures = iter(_pictures(lab, options, first, [one.time for one in plan if not one.scene]))
         for one in plan:

@@ -80,7 +80,7 @@ def slides_file(
                     part["walkthrough"] |= prepared_what_ifs(lab, slide.page.walkthrough, replay_mask, what_if)
             part["problems"] = recorder.problems(slide.problems)
         recording = {"parts": parts, "drawings": [], "options": opening, **recorder.details()}
-        return Exported(*masked_page(str(title) or translate(scenario.title), recording, replay_mask), secrets)
+        return Exported(masked_page(str(title) or translate(scenario.title), recording, replay_mask), (), secrets)
 
 
 def play_slides(performance: Performance, options: Mapping[str, Any], mask: bool) -> PlayedSlides:

@@ -124,7 +124,7 @@ def scenario_video(
         filming = _Filming(lab, scenario, options)
         played = play_slides(filming, options, mask)
         heading, *about = _paragraphs(played.pages[0]["say"]) or [""]
-        opening = [played.mask.swept(str(title)) or heading, *about]
+        opening = [played.mask.typed(str(title)) or heading, *about]
         frames = [Frame(opening, None, reading_time(opening))]
         with closing(Painter(lab, board_options(options))) as board:
             for number, shots in filming.shots.items():

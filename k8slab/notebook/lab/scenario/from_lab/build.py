@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from base64 import b64encode
 from typing import Any
 
 import msgspec
@@ -13,13 +12,15 @@ from k8slab.base.i18n import _
 from k8slab.base.kubernetes_version import PATCH
 from k8slab.engine.cluster.addons import default_storage_class
 from k8slab.engine.network.plugins import default_network
-from k8slab.notebook.export.masking import ReplayMask, Sources, mapped, texts_in
+from k8slab.notebook.export.masking import ReplayMask, Sources, texts_in
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.result import Exported
+from k8slab.notebook.export.secret_values import Placeholders
 from k8slab.notebook.lab.lab import Lab
 from k8slab.notebook.lab.scenario.from_lab.actions import actions_of
 from k8slab.notebook.lab.scenario.from_lab.document import document
-from k8slab.notebook.lab.scenario.from_lab.rehearsal import Rehearsal, first_difference
+from k8slab.notebook.lab.scenario.from_lab.masked_steps import masked_steps
+from k8slab.notebook.lab.scenario.from_lab.rehearsal import Rehearsal
 from k8slab.notebook.lab.scenario.from_lab.steps import steps_of
 from k8slab.notebook.lab.scenario.lab_setup import settings_of
 from k8slab.notebook.lab.scenario.script import Scenario, ScenarioStep
@@ -27,10 +28,6 @@ from k8slab.programs.kubectl import seen_secrets
 
 #: The number of commands and other inputs that a scenario may have. Each is rehearsed.
 MAX_ACTIONS = 500
-#: Unlike `[REDACTED]`, this is a valid word for a shell, a string in YAML, a name in Kubernetes, and base64.
-PLACEHOLDER = "redacted"
-#: A value in base64 gets the same placeholder, so that a client's password still matches that of its server.
-_ENCODED_PLACEHOLDER = b64encode(PLACEHOLDER.encode()).decode()
 
 
 def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) -> Exported:
@@ -58,36 +55,19 @@ def scenario_text(lab: Lab, title: str = "", mask: bool = True, **options: Any) 
         sources = Sources(lab.cluster.gate.actions.commands(), scripts, texts, unstored)
         values = ReplayMask(lab.cluster, "", sources, mask, mask)
         secrets = values.findings(_places(steps))
-        masked = [_masked(step, values) for step in steps]
-        remarks = [_masked_text(remark, values) for remark in remarks]
-        if masked != steps and not rehearsal.is_repeated_by(Lab(**settings), masked):
-            remarks += _broken(Lab(**settings), steps, masked)
-        scenario = Scenario(values.swept(str(title)) or _("A recorded demo"), tuple(masked), lab=settings)
+        masked = masked_steps(steps, values, lambda: Lab(**settings))
+        title, *remarks = (values.typed(text, Placeholders()) for text in (str(title), *remarks))
+        scenario = Scenario(title or _("A recorded demo"), tuple(masked), lab=settings)
         advice = _("Edit the title and each step's caption, `say`. Only the presenter sees the `notes`.")
         text = document(scenario, [advice, *remarks])
-        # The remarks of the check stay out of the file, where they would tell a reader what to look for.
-        return Exported(text, [*values.check([text]), *remarks], secrets)
+        values.check([text])
+        return Exported(text, remarks, secrets)
 
 
 def _places(steps: list[ScenarioStep]) -> list[tuple[str, str]]:
     """Return each text of the steps, with the name of its step."""
     numbered = enumerate(msgspec.to_builtins(steps), 1)
     return [(_("step {number}").format(number=number), text) for number, step in numbered for text in texts_in(step)]
-
-
-def _masked(step: ScenarioStep, mask: ReplayMask) -> ScenarioStep:
-    return msgspec.convert(mapped(msgspec.to_builtins(step), lambda text: _masked_text(text, mask)), ScenarioStep)
-
-
-def _masked_text(text: str, mask: ReplayMask) -> str:
-    return mask.typed(text, PLACEHOLDER, _ENCODED_PLACEHOLDER)
-
-
-def _broken(lab: Lab, steps: list[ScenarioStep], masked: list[ScenarioStep]) -> list[str]:
-    """Return a remark if a step needs a value that is masked, as `kubectl create secret tls` needs a real key."""
-    number = first_difference(lab, steps, masked)
-    text = _("Step {number} has other effects with the masked values: edit it, or export without masking")
-    return [text.format(number=number)] if number else []
 
 
 def _check(lab: Lab) -> None:

@@ -104,15 +104,6 @@ class Rehearsal:
                 return _("From {time} on, the scenario's history differs from this lab's").format(time=_shown(time))
         return ""
 
-    def is_repeated_by(self, lab: Lab, steps: list[ScenarioStep]) -> bool:
-        """Play steps in a new lab, and return whether they have the rehearsal's effects, at whatever times."""
-        try:
-            for step in steps:
-                _play(lab, step)
-        except K8sLabError:
-            return False
-        return _untimed(_effects(lab.cluster.journal)) == _untimed(_effects(self.lab.cluster.journal))
-
     def _keeps_first(self, action: Repetition, deadline: int) -> bool:
         """Play an action's first spelling in the lab, and return whether it fits. If it does not, undo it."""
         # A fork does not have the commands that run in the background.
@@ -180,18 +171,6 @@ class Rehearsal:
         return effects
 
 
-def first_difference(lab: Lab, steps: list[ScenarioStep], variants: list[ScenarioStep]) -> int:
-    """Play steps and their variants in copies of a new lab. Return the number of the first that differs, or 0."""
-    other = lab.fork()
-    for number, (step, variant) in enumerate(zip(steps, variants, strict=True), 1):
-        try:
-            if _untimed(_play(lab, step)) != _untimed(_play(other, variant)):
-                return number
-        except K8sLabError:
-            return number
-    return 0
-
-
 def _wait_until(lab: Lab, time: int) -> None:
     if time > lab.clock.now:
         lab.cluster.gate.advance(time)
@@ -206,20 +185,22 @@ def _fork_with_shells(lab: Lab) -> Lab:
 
 
 def _play(lab: Lab, step: ScenarioStep) -> list[Effect]:
-    """Play a step as a presentation does, but without real files, and return its effects."""
+    return play_step(lab, step)[0]
+
+
+def play_step(lab: Lab, step: ScenarioStep) -> tuple[list[Effect], list[int]]:
+    """Play a step as a presentation does, but without real files. Return its effects and its commands' exit codes."""
     first = len(lab.cluster.journal)
     for name, program in step.programs.items():
         lab.images[name] = program
     write_files(lab, step.files)
     if step.lines:  # The original command read these files from the real disk.
         first = len(lab.cluster.journal)
-    if step.apply:
-        lab.kubectl("apply -f -", step.apply, echo=False)
-    for line in step.lines:
-        run_line(lab, line, typed=NO_PATHS)
+    exit_codes = [lab.kubectl("apply -f -", step.apply, echo=False).exit_code] if step.apply else []
+    exit_codes += [run_line(lab, line, typed=NO_PATHS).exit_code for line in step.lines]
     if step.wait:
         lab.run(step.wait)
-    return _effects(lab.cluster.journal.entries[first:])
+    return _effects(lab.cluster.journal.entries[first:]), exit_codes
 
 
 def _effects(entries: Iterable[Entry]) -> list[Effect]:
