@@ -17,7 +17,7 @@ from k8slab.explain.views.board.cells import Requests
 from k8slab.explain.views.state import FAILED, SUCCEEDED, pod_state
 from k8slab.kube.api import core_v1 as core
 from k8slab.kube.api.meta_v1 import ObjectMeta
-from k8slab.kube.etcd.store import DELETE, PUT, Event, KeyValue
+from k8slab.kube.etcd.store import Event, KeyValue
 from k8slab.notebook.export.namespace import is_within
 from k8slab.widgets.encoder import PODS
 
@@ -110,9 +110,9 @@ class OtherPods:
         if shown and has_changed:  # The board takes a Pod's requests only when it first sees the Pod.
             yield _deletion(shown[0])
             shown[0] = self._nameless(node, total)
-            yield Event(PUT, shown[0], None)
+            yield Event("PUT", shown[0], None)
         while len(shown) < wanted:
-            yield Event(PUT, self._add(node), None)
+            yield Event("PUT", self._add(node), None)
 
     def _add(self, node: str, key: str = "") -> KeyValue:
         shown = self._shown[node]
@@ -129,4 +129,4 @@ class OtherPods:
 
 
 def _deletion(kv: KeyValue) -> Event:
-    return Event(DELETE, KeyValue(kv.key, None, 0, 0, 0), kv)
+    return Event("DELETE", KeyValue(kv.key, None, 0, 0, 0), kv)

@@ -23,6 +23,8 @@ _VALUE = (
     r"""(?P<value>(?<=")[^"\n]+(?=")|(?<=')[^'\n]+(?=')|[^\s"',;&|{}]+)"""
 )
 _GAP = r"(?:[\s,]|#[^\n]*+){1,200}+"
+#: An Event's name ends in a dot and the time in hexadecimal nanoseconds, and so may look like a bootstrap token.
+_NO_TIME = r"(?!1[0-9a-f]{15})"
 ASSIGNED, PASSWORD = N_("the value of {name}"), N_("a password")
 #: What looks secret, each with its description. The group `value` is masked.
 _PATTERNS = [
@@ -44,7 +46,7 @@ _PATTERNS = [
     (N_("a token"), r"\bAuthorization: *(?:Bearer|Basic|token) +(?P<value>[\w.~+/=-]+)"),
     # JSON Web Tokens, kubeadm's bootstrap tokens, and the keys of well-known services.
     (N_("a token"), r"(?-i:(?<![\w-])(?P<value>eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]*))"),
-    (N_("a token"), r"(?-i:(?<![\w.-])(?P<value>[a-z0-9]{6}\.(?=[a-z]*\d)[a-z0-9]{16})(?![\w.-]))"),
+    (N_("a token"), rf"(?-i:(?<![\w.-])(?P<value>[a-z0-9]{{6}}\.{_NO_TIME}(?=[a-z]*\d)[a-z0-9]{{16}})(?![\w.-]))"),
     (N_("a token"), r"(?-i:(?<![\w-])(?P<value>(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-|sk-|AKIA)[\w-]{16,}))"),
     (PASSWORD, r"://[^\s/@:]*:(?![$\[])(?P<value>[^\s/\"]+)@"),
     (N_("a token"), r"\bhttps?://(?P<value>[\w.-]{10,})@"),

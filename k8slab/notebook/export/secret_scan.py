@@ -55,6 +55,7 @@ _PASSWORD_FLAGS = {
 _PATCH_OR_PORT = re.compile(r"[{\[].*|[\d.:]*\d:\d+(?:/\w+)?|\w+:\s.*", re.DOTALL)
 #: The flags that take `USER:PASSWORD`.
 _USER_FLAG = re.compile(r"-[A-Za-z]*?[uU](?P<attached>.*:.*)?|--(?:proxy-)?user(?:=(?P<assigned>.*))?", re.DOTALL)
+_LEADING_VARIABLE = re.compile(r"\w+=")
 _SUBSTITUTION = re.compile(r"(?:/[^/]*/|[\d,$]*)s([/|#,@]).*?(?<!\\)\1(.*?)(?<!\\)\1\w*", re.DOTALL)
 #: The headers that hold credentials, and the field that has them in a registry's configuration.
 _HEADERS = ("authorization", "proxy-authorization", "cookie", "auth")
@@ -194,8 +195,11 @@ class SecretScan:
     def _patterns(self, text: str) -> None:
         for one in suspects(text):
             name = text[max(0, one.start - 20) : one.start].rstrip("\"'=: ")
-            if not self._is_reference(name, text[one.start : one.end]):
-                self._add(text[one.start : one.end], one.what, not _SECRET_REFERENCE.search(name))
+            value = text[one.start : one.end]
+            if "[" not in value and text.count("[", 0, one.start) > text.count("]", 0, one.start):
+                value = value.rstrip("],")  # These belong to a list in YAML, as in `[mysql, -pVALUE]`.
+            if not self._is_reference(name, value):
+                self._add(value, one.what, not _SECRET_REFERENCE.search(name))
 
     def _argument(self, text: str) -> None:
         # A certificate is public, and the patterns find a private key.
@@ -281,7 +285,12 @@ class SecretScan:
             count = 3 if words[:1] in (["kubectl"], ["k"], ["helm"]) else 1
             self.syntax.update(takewhile(str.isalpha, words[:count]))
             self.syntax.update(word.partition("=")[0] for word in words if word.startswith("--"))
-        for word, following in pairwise([*words, ""]):
+        for previous, (word, following) in zip(["", *words], pairwise([*words, ""]), strict=False):
+            if previous == "-c" and not earlier.isdisjoint(("sh", "bash", "ash")) and _LEADING_VARIABLE.match(word):
+                # In a script, a variable's value ends with its word, and the command after it must stay.
+                self.text(word)
+                self._script(word, is_typed)
+                continue
             if "sed" in earlier and (substitution := _SUBSTITUTION.fullmatch(word)):
                 self._word(substitution[2], is_typed)
                 continue

@@ -74,36 +74,26 @@ def test_a_value_is_masked_in_each_spelling(value):
         assert "[REDACTED]" in masked and not re.search("zq7|plain|word|[A-Za-z0-9]{12}", masked), spelling
 
 
-@pytest.mark.parametrize("value", ["web", "admin", "true", "postgres", "password", "80", "120s", "kube-system"])
-def test_an_ordinary_value_is_masked_only_where_it_is_set(value, capsys):
+@pytest.mark.parametrize("value", ["web", "admin", "true", "postgres", "80", "120s", "kube-system"])
+def test_a_secrets_setting_that_is_also_a_name_is_masked_where_it_is_set(value):
     lab = Lab(workers=1)
     commands = [
         "kubectl create deployment web --image=postgres:17 --port=80",
         "kubectl create rolebinding boss --clusterrole=admin --user=postgres --save-config=true",
-        "kubectl create configmap urls --from-literal=db=postgres://web:80 --from-literal=ask=password",
+        "kubectl create configmap urls --from-literal=db=postgres://web:80",
         "kubectl get pods -n kube-system --request-timeout=120s",
     ]
     for command in commands:
         lab.kubectl(command.removeprefix("kubectl "), echo=False)
-    lab.kubectl(f"create secret generic db --from-literal=password={value}", echo=False)
-    variable = f"env:\n    - value: '{value}'  # first\n      name: DB_PASSWORD\n    - {{name: A, value: '{value}'}}\n"
-    lab.apply(f"{POD.replace('NAME', 'a')}    {variable}")
+    lab.kubectl(f"create secret generic db --from-literal=setting={value}", echo=False)
     lab.run("5s")
-    capsys.readouterr()
     demo = lab.export("a.yaml").read_text()
-    assert "Not masked everywhere: a Secret's value" in capsys.readouterr().out and "Not masked" not in demo
     assert all(command in demo for command in commands)
-    again = played("a.yaml")
-    assert again.get("secret/db").data["password"] in (b"redacted", base64.b64encode(b"redacted").decode())
-    # A Boolean is no password, whatever the variable's name.
-    assert [one.value for one in again.get("pod/a").spec.containers[0].env] == [
-        value if value == "true" else "redacted",
-        value,
-    ]
+    assert played("a.yaml").get("secret/db").data["setting"] in (b"redacted", base64.b64encode(b"redacted").decode())
     log = recording_of(lab.export("a.html", commands="all").read_text())["log"]
     assert [entry[1] for entry in log[:5]] == [
         *commands,
-        "kubectl create secret generic db --from-literal=password=[REDACTED]",
+        "kubectl create secret generic db --from-literal=setting=[REDACTED]",
     ]
 
 

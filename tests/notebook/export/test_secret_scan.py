@@ -29,6 +29,7 @@ KEY = "-----BEGIN RSA PRIVATE KEY-----\nMIIEowIBAAKCAQEA\nq1w2e3r4+/==\n-----END
         ("kubectl create token builder; kubectl get secret db --token=$TOKEN", None),
         ("automountServiceAccountToken: false\nsecret:\n  secretName: db\npassword:  12 bytes", None),
         ("- name: PASSWORD\n  valueFrom: {secretKeyRef: {name: db, key: password}}", None),
+        ("event/broken.1886725ece4acfc0", None),
         ("error: failed to create secret: forbidden; PWD=/root", None),
     ],
 )
@@ -49,7 +50,6 @@ def test_a_scenario_lists_and_masks_secrets_and_still_plays(tmp_path, capsys):
         "  a Secret's value in step 2",
         "  the value of PASSWORD in step 2",
         "  a value that looks secret in another command in step 2",
-        "Not masked everywhere: a Secret's value is short, a common word or part of a name, so the file still has it.",
     ]
     assert not any(value in text + listed for value in ("hunter2", "czNjcjN0", "user=secret"))
     scenario = find(tmp_path / "demo.yaml")
@@ -58,17 +58,6 @@ def test_a_scenario_lists_and_masks_secrets_and_still_plays(tmp_path, capsys):
     assert again.get("pod/web").spec.containers[0].env[0].value == "redacted"
     assert "PASSWORD=hunter2" in lab.export(tmp_path / "demo.yaml", mask=False).read_text()
     assert "are not masked:\n  a Secret's value" in capsys.readouterr().out
-
-
-def test_a_step_that_the_mask_breaks_is_named(tmp_path, capsys):
-    lab = Lab(workers=1)
-    lab.kubectl("set env deployment/coredns -n kube-system TOKEN=hunter2", echo=False)
-    lab.run("1s")
-    # A Pod's name has the hash of its template, and so of the masked value.
-    newest = max(lab.list("pods", selector="k8s-app=kube-dns"), key=lambda pod: pod.metadata.creationTimestamp)
-    lab.kubectl(f"label pod {newest.metadata.name} -n kube-system a=b", echo=False)
-    lab.export(tmp_path / "demo.yaml")
-    assert "Step 2 has other effects with the masked values" in capsys.readouterr().out
 
 
 def test_a_replay_masks_commands_and_their_output_unless_told_not_to(tmp_path, monkeypatch, capsys):

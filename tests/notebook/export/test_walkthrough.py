@@ -123,7 +123,7 @@ def test_a_shared_entry_keeps_only_the_values_of_the_exported_namespace():
 def test_a_replay_has_the_details_only_if_the_help_policy_shows_causes(monkeypatch):
     lab, recordings = lab_with_secrets(), []
     record(lab, "job-controller", rule("spec.containers[0].workingDir").on(lab.get("pod", "app")))
-    monkeypatch.setattr(replay, "masked_page", lambda _title, data, _mask: (recordings.append(data) or "", []))
+    monkeypatch.setattr(replay, "masked_page", lambda _title, data, _mask: recordings.append(data) or "")
     for is_enabled in (True, False):
         lab.hints_enabled = is_enabled
         replay.replay_page(lab)

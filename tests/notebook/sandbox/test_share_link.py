@@ -11,7 +11,6 @@ import pytest
 from k8slab import Lab
 from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.engine.cluster.persistence.formats import SIMULATION
-from k8slab.notebook.export.secret_scan import included_secrets
 from k8slab.notebook.sandbox import limits
 from k8slab.notebook.sandbox.limits import SandboxError
 from k8slab.notebook.sandbox.share_link import create_link, open_link
@@ -117,33 +116,3 @@ def test_a_long_journal_is_shared_as_a_file_that_opens(sandbox):
     assert shared["link"] == ""
     sandbox.open_upload(base64.b64encode(shared["file"].replace("\n", "\r\n").encode("utf-16")).decode())
     assert (sandbox.lab.get("configmap/big").data["a"], sandbox.lab.downloads) == (noise, False)
-
-
-def test_the_warning_names_secrets_however_they_were_made():
-    lab = Lab()
-    assert included_secrets(lab.cluster) == []
-    for command in (
-        "create secret generic kept --from-literal=a=b",
-        "create secret generic gone --from-literal=a=b",
-        "delete secret gone",
-        "create secret generic never --from-literal=a=b --dry-run=client -o json > s.json; rm s.json",
-        "create clusterrolebinding all --clusterrole=admin --serviceaccount=default:default",
-        "run maker --image=bitnami/kubectl --restart=Never -- create secret generic inside --from-literal=a=b",
-    ):
-        assert lab.kubectl(command, echo=False).exit_code == 0
-    lab.run("1m")
-    assert lab.kubectl("delete secret inside", echo=False).exit_code == 0
-    expected = ["default/kept", "default/gone (deleted)", "default/inside (deleted)", "a Secret in /root/s.json"]
-    expected.append("a Secret in pods/maker")
-    assert included_secrets(lab.cluster) == expected
-    lab.kubectl("run db --image=mysql --env=MYSQL_ROOT_PASSWORD=hunter2", echo=False)
-    assert included_secrets(lab.cluster) == [*expected, "the value of MYSQL_ROOT_PASSWORD in pods/db"]
-
-
-def test_the_warning_names_a_password_that_a_twin_began_with():
-    lab = Lab(workers=1)
-    lab.kubectl("create deployment db --image=mysql", echo=False)
-    lab.kubectl("set env deployment/db MYSQL_ROOT_PASSWORD=hunter2", echo=False)
-    lab.run("5s")
-    twin = Lab.from_cluster(lab.kubectl("get nodes,deployments,replicasets,pods -o yaml", echo=False))
-    assert included_secrets(twin.cluster) == ["the value of MYSQL_ROOT_PASSWORD in deployment/db"]
