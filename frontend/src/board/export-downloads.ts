@@ -19,7 +19,11 @@ export function exportDownloads(request: (kind: ExportKind, mask: boolean) => Pr
 
   const save = async (kind: ExportKind, name: string, label: string): Promise<Node[]> => {
     const file = await request(kind, mask.checked);
-    if ("error" in file) throw new Error(file.error);
+    if ("error" in file) {
+      // The kernel's advice names an argument of `Lab.export`, for which this page has a checkbox.
+      const choice = file.error.includes("mask=False") ? [element("label", {}, mask, _("Mask secrets"))] : [];
+      return [...failed(new Error(file.error)), ...choice];
+    }
     const notes: Node[] = file.remarks.length ? [list(file.remarks)] : [];
     if (file.secrets.length) {
       const title = element("strong", {}, _("These values look secret:"));

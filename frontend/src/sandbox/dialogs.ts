@@ -7,7 +7,15 @@ import { button, element } from "../terminal/dom";
 
 export type Choices = Record<"clusters" | "applications", Record<string, string>>;
 export type FaultMenu = { name: string; title: string; targets: string[] }[];
-export type Shared = { link: string; file: string; secrets: string[]; isTooLarge: boolean };
+/** The answer of `Sandbox.share`. With an `error`, it has no link and no file. */
+export type Shared = {
+  link: string;
+  file: string;
+  secrets: string[];
+  isTooLarge: boolean;
+  isTwin: boolean;
+  error: string;
+};
 
 /** The kernel has the same limit (`k8slab/notebook/sandbox/limits.py`). */
 const MAX_QUESTION = 500;
@@ -81,32 +89,51 @@ export async function chooseFault(parent: HTMLElement, menu: FaultMenu) {
   return isAccepted ? [fault.select.value, target.select.value] : undefined;
 }
 
-function secretWarning(secrets: string[]): HTMLElement {
-  const title = element("strong", {}, _("Secrets are included. Every recipient can read their values:"));
+/** Return what is masked in a shared cluster, or why it cannot be masked. Only a twin is always masked. */
+function maskingNotice({ secrets, error, isTwin }: Shared, mask: HTMLElement): HTMLElement[] {
+  if (!secrets.length && !error) return [];
+  const title = element("strong", {}, isTwin ? _("These values are masked:") : _("These values look secret:"));
   const list = element("ul", { tabindex: "0" }, ...secrets.map((name) => element("li", {}, name)));
-  return element("div", { class: "is-warning", role: "alert" }, title, list);
+  const choice = isTwin ? [] : [element("label", {}, mask, error ? _("Mask secrets") : _("Mask them"))];
+  const notice = element("div", { class: "is-warning" }, ...(error ? [paragraph(error)] : [title, list]), ...choice);
+  return [element("div", { class: "k8slab-scenario-report", role: "alert" }, notice)];
 }
 
 /**
  * Offer a cluster as a file, and as a link if there is a `prefix` for links and the cluster fits into one.
  * `share` returns both with the sender's question.
  */
-export async function offerShare(parent: HTMLElement, share: (question: string) => Promise<Shared>, prefix?: string) {
-  let [asked, shared] = ["", await share("")];
+export async function offerShare(
+  parent: HTMLElement,
+  share: (question: string, mask: boolean) => Promise<Shared>,
+  prefix?: string,
+) {
+  let [asked, isMasked, shared] = ["", true, await share("", true)];
   const question = element("textarea", { rows: "2", maxlength: String(MAX_QUESTION) });
-  const input = element("input", { readonly: "", value: prefix + shared.link, "aria-label": _("Link") });
-  const hasLink = Boolean(prefix && shared.link);
-  const result = element("p", { role: "status" }, shareAdvice(shared, prefix));
+  const mask = element("input", { type: "checkbox", checked: "" });
+  const input = element("input", { readonly: "", "aria-label": _("Link") });
+  const result = element("p", { role: "status" });
+  const save = button(_("Download file"), async () => {
+    if ((await queueUpdate()) && shared.file) download("shared.k8slab", shared.file);
+  });
+  const copyLink = button(_("Copy link"), () => copy(), { class: "is-primary" });
 
-  /** Put the question into the link and the file. Returns whether they are up to date. */
+  const showShared = () => {
+    const hasLink = Boolean(prefix && shared.link);
+    input.value = hasLink ? prefix + shared.link : "";
+    input.hidden = copyLink.hidden = !hasLink;
+    save.hidden = Boolean(shared.error);
+    save.classList.toggle("is-primary", !hasLink);
+    result.textContent = shared.error ? "" : shareAdvice(shared, prefix);
+  };
+  /** Put the question and the choice of masking into the link and the file. Returns whether they are up to date. */
   const update = async () => {
     try {
-      while (asked !== question.value) {
-        const text = question.value;
-        [asked, shared] = [text, await share(text)];
-        result.textContent = shareAdvice(shared, prefix);
+      while (asked !== question.value || isMasked !== mask.checked) {
+        const [text, wanted] = [question.value, mask.checked];
+        [asked, isMasked, shared] = [text, wanted, await share(text, wanted)];
+        showShared();
       }
-      input.value = shared.link && prefix + shared.link;
       return true;
     } catch (error) {
       result.textContent = _("The action failed: {reason}", { reason: (error as Error).message });
@@ -128,21 +155,21 @@ export async function offerShare(parent: HTMLElement, share: (question: string) 
     result.textContent = isCopied ? _("The link is copied.") : _("Press Ctrl+C to copy the link.");
   };
   // A cluster without a link can be large, so its file is written again only for the download.
-  if (hasLink) question.addEventListener("input", queueUpdate);
+  question.addEventListener("input", () => input.hidden || queueUpdate());
+  mask.addEventListener("change", queueUpdate);
+  showShared();
 
+  const notice = maskingNotice(shared, mask);
+  const title = _("Share this cluster");
+  if (shared.error && shared.isTwin) return show(parent, title, notice, []);
   const body = [
     paragraph(_("The recipient gets a copy of this cluster with its whole history, including the terminal's files.")),
-    ...(shared.secrets.length ? [secretWarning(shared.secrets)] : []),
+    ...notice,
     element("label", {}, _("Your question (optional)"), question),
-    ...(hasLink ? [input] : []),
+    input,
     result,
   ];
-  const actions = [
-    button(_("Download file"), async () => (await queueUpdate()) && download("shared.k8slab", shared.file)),
-    ...(hasLink ? [button(_("Copy link"), copy)] : []),
-  ];
-  actions.at(-1)?.classList.add("is-primary");
-  return show(parent, _("Share this cluster"), body, actions);
+  return show(parent, title, body, [save, copyLink]);
 }
 
 /** Offer the cluster as a replay or a scenario. `request` returns the file for a title and a range of lab time. */

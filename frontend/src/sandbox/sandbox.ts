@@ -77,7 +77,7 @@ export class Sandbox {
       this.previousButton,
       button(_("Open file…"), () => chooser.click()),
       this.action(_("Share…"), () =>
-        offerShare(this.node, (question) => this.kernel.call("share", question), host.linkPrefix),
+        offerShare(this.node, (...fields) => this.kernel.call("share", ...fields), host.linkPrefix),
       ),
       this.action(_("Export…"), () => offerExport(this.node, (...fields) => this.kernel.call("export", ...fields))),
     ];

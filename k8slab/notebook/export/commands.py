@@ -57,16 +57,17 @@ def output_within(scope: Scope, scheme: Scheme, command: str, output: str, conte
     typed = [words[words.index("kubectl") + 1 :] for words in commands(command, {}, {}) if "kubectl" in words]
     if scope.mentions_other(command) or not all(_stays_within(scope, scheme, words, contexts) for words in typed):
         return None
-    if output.startswith("NAMESPACE  "):
-        # The names in kube-system are readable in any text, but its rows are not part of the export.
-        rows = (row for row in output.splitlines() if row.partition("  ")[0] in ("NAMESPACE", scope.namespace, ""))
-        output = "\n".join(rows)
-    if not scope.mentions_other(output):
+    is_table = output.startswith("NAMESPACE  ")
+    if output and (is_table or any(preview(words).flags.get("all-namespaces") for words in typed)):
+        # Only its first column tells a row's namespace, so nothing stays of output that has lost that column.
+        own = (scope.namespace, *(("NAMESPACE", "") if is_table else ()))
+        output = "\n".join(row for row in output.splitlines() if row.partition("  ")[0] in own) or MASK
+    if not scope.lists_other(output):
         return output
     if not all(map(_prints_rows, typed)):
         return MASK
     # An error may name an object that never existed, whose namespace is therefore unknown.
-    return "\n".join(row for row in output.splitlines() if _ROW.match(row) and not scope.mentions_other(row))
+    return "\n".join(row for row in output.splitlines() if _ROW.match(row) and not scope.lists_other(row))
 
 
 def _stays_within(scope: Scope, scheme: Scheme, words: list[str], contexts: Collection[str]) -> bool:

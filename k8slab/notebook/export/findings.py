@@ -16,7 +16,7 @@ from msgspec import Struct
 from k8slab.base.i18n import _
 from k8slab.explain.analysis.findings import Finding
 from k8slab.explain.analysis.secret_masking import MASK, without_output
-from k8slab.notebook.export.namespace import WORD, is_within
+from k8slab.notebook.export.namespace import WORD, Scope, is_within
 
 if TYPE_CHECKING:
     from k8slab.engine.cluster.cluster import Cluster
@@ -46,6 +46,7 @@ class PublicFindings:
 
     def __init__(self, cluster: Cluster, namespace: str = "") -> None:
         self._cluster, self._namespace = cluster, namespace
+        self._scope = Scope(cluster, namespace)
 
     def __call__(self, findings: Iterable[Finding]) -> list[Finding]:
         """Return the findings about the exported objects, with only their explanations and their first details."""
@@ -60,19 +61,27 @@ class PublicFindings:
             return Finding(affected[-1], "", (cause,), level=finding.level, affected=affected) if affected else None
         has_output = (_READS_LOG.search(one.command) or "probe failed" in one.words for one in finding.evidence)
         quotes_output = "Probe" in finding.field or any(has_output)
-        chain = tuple(self._text(one, quotes_output) for one in (finding.chain if is_local else finding.chain[-1:]))
+        links = finding.chain if is_local else finding.chain[-1:]
+        if any(map(self._quotes_other, links)):
+            # Masking the object's name would leave the rest of what the sentence says about it.
+            cause = _("the cause involves an object in another namespace")
+            return Finding(finding.key, "", (cause,), level=finding.level, affected=affected)
+        chain = tuple(self._text(one, quotes_output) for one in links)
         details = tuple(self._details(finding, quotes_output))
         return Finding(finding.key, finding.field, chain, details=details, level=finding.level, affected=affected)
 
     def _includes(self, key: Key) -> bool:
         return is_within(key.name if key.kind == "Namespace" else key.namespace, self._namespace)
 
+    def _quotes_other(self, text: str) -> bool:
+        return any(map(self._scope.mentions_other, _QUOTATION.findall(text)))
+
     def _details(self, finding: Finding, quotes_output: bool) -> Iterator[str]:
         for detail in finding.details[:1]:
             if detail == finding.assumption:
                 # The reader must know the assumption, but cannot run the line that corrects it.
                 yield self._text(_SENTENCE_END.split(detail)[0], quotes_output)
-            elif self._text(detail, quotes_output) == detail:
+            elif self._text(detail, quotes_output) == detail and not self._quotes_other(detail):
                 yield detail
 
     def _text(self, text: str, quotes_output: bool) -> str:

@@ -59,23 +59,33 @@ def masked_cluster(cluster: Cluster) -> MaskedCluster:
     def masked(data: Any) -> Any:
         result = _converted(data, convert)
         if what := mask.left_in(_texts(result)):
-            problem = _(
-                "This cluster is not shared, because it would still hold {what}, which is too short to replace, "
-                "is compressed, or is also a name or an image. Build the cluster again with a distinctive value. "
-                "For a twin, replace the value in the dump, and import that again."
-            )
-            raise ExportError(problem.format(what=what))
+            raise _refusal(what, is_twin(cluster))
         return result
 
     original = [entry.data for entry in entries]
-    inputs, copy = masked(original), cluster
+    inputs = masked(original)
+    copy: Cluster | None = cluster
     if inputs != original:
         copy = _replayed(cluster, [one._replace(data=data) for one, data in zip(entries, inputs, strict=True)])
-    # The state also has the values that the cluster generated, such as a random password of a Helm chart.
-    state = _state(copy)
-    if (copy is cluster and inputs != original) or mask.left_in(_texts(state)):
+    # The state also has the values that programs have generated, which no input holds.
+    if copy is None or mask.left_in(_texts(_state(copy))):
         copy = load(encode_record(_packed(record)) for record in masked(_state(cluster)))
     return MaskedCluster(copy, mask.descriptions(placeholders.values), convert)
+
+
+def is_twin(cluster: Cluster) -> bool:
+    """Return whether a cluster has the data of a real one."""
+    return bool(cluster.images.imported or cluster.images.dump)
+
+
+def _refusal(what: str, has_dump: bool) -> ExportError:
+    problem = _(
+        "This cluster cannot be masked, because {what} is too short to replace, is in a compressed file, "
+        "or is also a name or an image."
+    )
+    for_twin = _("Replace the value in the dump, and import the dump again.")
+    for_own = _("If none of its secrets is confidential, share it without masking.")
+    return ExportError(f"{problem.format(what=what)} {for_twin if has_dump else for_own}")
 
 
 def pod_states(cluster: Cluster) -> list[tuple[tuple[str, str, int], int]]:
@@ -84,14 +94,14 @@ def pod_states(cluster: Cluster) -> list[tuple[tuple[str, str, int], int]]:
     return sorted(Counter((pod.metadata.namespace, app_name(pod), pod_state(pod)[0]) for pod in pods).items())
 
 
-def _replayed(original: Cluster, entries: list[Entry]) -> Cluster:
-    """Return the cluster of a masked journal, or the original if that has another history."""
+def _replayed(original: Cluster, entries: list[Entry]) -> Cluster | None:
+    """Return the cluster of a masked journal, or None if its history differs from the original's."""
     with suppress(K8sLabError):
         copy = replay(Journal(entry._replace(data=_packed(entry.data)) for entry in entries))
         with copy.gate.lock:
             if (copy.store.revision, pod_states(copy)) == (original.store.revision, pod_states(original)):
                 return copy
-    return original
+    return None
 
 
 def _state(cluster: Cluster) -> list[Any]:

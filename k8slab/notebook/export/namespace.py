@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from k8slab.explain.analysis.fields import field
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.kube.etcd.renewal import Renewal
 from k8slab.notebook.export.moment import inputs_of
@@ -17,6 +18,11 @@ if TYPE_CHECKING:
 
 #: A name, or a part of one between dots, colons or slashes, as in `web.shop.svc`.
 WORD = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]*")
+#: The name of an IPAddress object has dots.
+_ADDRESS = re.compile(r"\d+(?:\.\d+){3}")
+_NAME = re.compile(f"{_ADDRESS.pattern}|{WORD.pattern}")
+#: A namespace in the first column of a table, or before an object's name.
+_LISTED_NAMESPACE = re.compile(r"(?:^|(?<=^  ))[a-z0-9-]+(?=  )|(?<!\S)[a-z0-9-]+(?=/)", re.MULTILINE)
 #: An object's name that is shorter is not looked for in text, because it also occurs as an ordinary word.
 _MIN_LENGTH = 3
 
@@ -42,7 +48,7 @@ class Scope:
 
     def includes_object(self, obj: Any) -> bool:
         """Return whether an API object is exported."""
-        return self.includes(_home_of(obj))
+        return self.includes(self._home_of(obj))
 
     def includes_key(self, key: str) -> bool:
         """Return whether the object under a key of the store is exported."""
@@ -64,13 +70,18 @@ class Scope:
 
     def mentions_other(self, text: str) -> bool:
         """Return whether a text names another namespace, or one of its objects."""
-        return bool(self.namespace) and not self._other_names.isdisjoint(WORD.findall(text))
+        return bool(self.namespace) and not self._other_names.isdisjoint(_NAME.findall(text))
+
+    def lists_other(self, output: str) -> bool:
+        """Return whether a command's output has an object of another namespace, even of `default` or `kube-system`."""
+        listed = _LISTED_NAMESPACE.findall(output) if self.namespace else ()
+        return self.mentions_other(output) or not self._other_namespaces.isdisjoint(listed)
 
     def text(self, text: str) -> str:
         """Mask the names of the other namespaces and of their objects."""
         if not self.mentions_other(text):
             return text
-        return WORD.sub(lambda word: MASK if word[0] in self._other_names else word[0], text)
+        return _NAME.sub(lambda word: MASK if word[0] in self._other_names else word[0], text)
 
     @cached_property
     def versions(self) -> list[Any]:
@@ -82,14 +93,39 @@ class Scope:
         return [version for version in found if hasattr(version.value, "metadata")]
 
     @cached_property
+    def _other_namespaces(self) -> set[str]:
+        return {one.value.metadata.name for one in self.versions if one.value.kind == "Namespace"} - {self.namespace}
+
+    @cached_property
+    def _volume_homes(self) -> dict[str, str]:
+        """The namespace of each PersistentVolume's latest claim, by the volume's name."""
+        volumes = (one.value for one in self.versions if one.value.kind == "PersistentVolume")
+        return {one.metadata.name: home for one in volumes if (home := field(one, "spec.claimRef.namespace"))}
+
+    def _home_of(self, obj: Any) -> str:
+        """Return an object's namespace. A cluster-scoped object that serves one object has the namespace of that."""
+        match obj.kind:
+            case "Namespace":
+                home = obj.metadata.name
+            case "PersistentVolume":
+                home = self._volume_homes.get(obj.metadata.name)
+            case "VolumeAttachment":
+                home = self._volume_homes.get(field(obj, "spec.source.persistentVolumeName"))
+            case "IPAddress":
+                home = field(obj, "spec.parentRef.namespace")
+            case _:
+                home = obj.metadata.namespace
+        return str(home or "")
+
+    @cached_property
     def _other_keys(self) -> set[str]:
-        return {one.key for one in self.versions if not self.includes(_home_of(one.value))}
+        return {one.key for one in self.versions if not self.includes(self._home_of(one.value))}
 
     @cached_property
     def _other_names(self) -> set[str]:
         namespaces, names, public = set[str](), set[str](), {"default", self.namespace}
         for version in self.versions:
-            obj, home = version.value, _home_of(version.value)
+            obj, home = version.value, self._home_of(version.value)
             if obj.kind == "Event":
                 continue
             if obj.kind == "Node" or home == self.namespace or self.is_built_in(version):
@@ -102,20 +138,15 @@ class Scope:
             if entry.kind == "request" and not self.includes(home := _namespace_of(entry)):
                 namespaces.add(home)
                 names.add(entry.name)
-        words = {word for word in WORD.findall(" ".join(names)) if len(word) >= _MIN_LENGTH and not word.isdecimal()}
-        return (words | namespaces) - set(WORD.findall(" ".join(public)))
+        words = {word for word in _NAME.findall(" ".join(names)) if len(word) >= _MIN_LENGTH and not word.isdecimal()}
+        return (words | namespaces) - set(_NAME.findall(" ".join(public)))
 
     def is_built_in(self, version: Any) -> bool:
         """Return whether one of the `versions` belongs to an object with which the cluster started."""
         write = self._cluster.trace.writes.get(version.create_revision)
         if write is None:  # The history was compacted.
-            return _home_of(version.value).startswith("kube-")
+            return self._home_of(version.value).startswith("kube-")
         return bool(write.time < 0)
-
-
-def _home_of(obj: Any) -> str:
-    """Return an object's namespace. A Namespace belongs to itself."""
-    return str((obj.metadata.name if obj.kind == "Namespace" else obj.metadata.namespace) or "")
 
 
 def _namespace_of(request: Entry) -> str:

@@ -197,7 +197,7 @@ class SecretScan:
             name = text[max(0, one.start - 20) : one.start].rstrip("\"'=: ")
             value = text[one.start : one.end]
             if "[" not in value and text.count("[", 0, one.start) > text.count("]", 0, one.start):
-                value = value.rstrip("],")  # These belong to a list in YAML, as in `[mysql, -pVALUE]`.
+                value = value.rstrip("]},")  # These belong to a list in YAML, as in `[mysql, -pVALUE]`.
             if not self._is_reference(name, value):
                 self._add(value, one.what, not _SECRET_REFERENCE.search(name))
 

@@ -10,7 +10,7 @@ from typing import Any
 from k8slab.base.i18n import _
 from k8slab.engine.cluster.persistence import savedlab
 from k8slab.errors import K8sLabError
-from k8slab.notebook.export.masked_cluster import MaskedCluster, masked_cluster
+from k8slab.notebook.export.masked_cluster import MaskedCluster, is_twin, masked_cluster
 from k8slab.notebook.export.options import ExportError
 from k8slab.notebook.export.public_commands import is_public
 from k8slab.notebook.lab.lab import Lab
@@ -191,9 +191,9 @@ class Sandbox:
         lab, question = self.lab, limits.checked_question(question)
         secrets: list[str] = []
         with lab.lock:
-            is_twin = bool(lab.cluster.images.imported or lab.cluster.images.dump)
-            result = {"link": "", "file": "", "secrets": secrets, "isTooLarge": False, "isTwin": is_twin, "error": ""}
-            if mask or is_twin:
+            is_real = is_twin(lab.cluster)
+            result = {"link": "", "file": "", "secrets": secrets, "isTooLarge": False, "isTwin": is_real, "error": ""}
+            if mask or is_real:
                 try:
                     masked = self._masked_cluster()
                 except ExportError as error:

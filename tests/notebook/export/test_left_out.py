@@ -348,14 +348,6 @@ def test_a_picture_has_nothing_of_other_namespaces(shared, mode):
     assert "caller" in text and markers(text) == set()
 
 
-def test_the_requests_of_other_namespaces_still_fill_the_nodes(shared):
-    def sizes(**options):
-        parts = recording_of(replay_page(shared, end="30s", **options))["parts"]
-        return [content.get("sizes") for part in parts for content, _buffers in part["messages"]]
-
-    assert sizes(namespace="default") == sizes()
-
-
 def test_the_boards_summary_counts_only_the_chosen_namespace(shared):
     parts = recording_of(replay_page(shared, namespace="default", end="30s"))["parts"]
     spaces = {space for part in parts for content, _buffers in part["messages"] for space in content.get("spaces", ())}

@@ -113,7 +113,7 @@ def test_a_twin_whose_password_cannot_be_replaced_is_not_shared(sandbox, case):
         lab.apply({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "binaryData": data}, echo=False)
     open_twin(sandbox, lab)
     shared = sandbox.share(mask=False)
-    assert "not shared" in shared["error"] and (shared["file"], shared["link"]) == ("", "")
+    assert "Replace the value in the dump" in shared["error"] and (shared["file"], shared["link"]) == ("", "")
 
 
 def test_a_learners_cluster_is_masked_unless_they_choose_otherwise(sandbox):

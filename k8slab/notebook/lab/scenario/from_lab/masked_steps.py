@@ -28,6 +28,8 @@ if TYPE_CHECKING:
 _MAX_RENAMINGS = 3
 #: The kinds whose names contain the hash of a Pod template, and so depend on the values in it.
 _HASHED_KINDS = ("Pod", "ReplicaSet", "ControllerRevision")
+#: The name of a Secret or a ConfigMap from Kustomize, which ends in the hash of its data.
+_GENERATED = re.compile(r"(.+)-[a-z0-9]{10}")
 _NAME = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)+")
 
 
@@ -91,14 +93,20 @@ def _run(lab: Lab, steps: list[ScenarioStep]) -> _Run:
 
 
 def _generated_names(cluster: Cluster) -> dict[tuple[str, str, str], list[str]]:
-    workloads: dict[str, str] = {}  # by the UID of an owned object
+    workloads: dict[str, str] = {}  # the name of the workload or the generator, by an object's UID
     names = defaultdict(list)
     for version in Scope(cluster).versions:
         kind, metadata = version.value.kind, version.value.metadata
-        if kind in _HASHED_KINDS and metadata.ownerReferences and metadata.uid not in workloads:
+        if metadata.uid in workloads:
+            continue
+        if kind in _HASHED_KINDS and metadata.ownerReferences:
             owner = metadata.ownerReferences[0]
             workloads[metadata.uid] = workloads.get(owner.uid, owner.name)
-            names[kind, metadata.namespace, workloads[metadata.uid]].append(metadata.name)
+        elif kind in ("Secret", "ConfigMap") and (generated := _GENERATED.fullmatch(metadata.name)):
+            workloads[metadata.uid] = generated[1]
+        else:
+            continue
+        names[kind, metadata.namespace, workloads[metadata.uid]].append(metadata.name)
     return names
 
 
