@@ -38,6 +38,39 @@ def open_sandbox(chromium, server, folder, request):
     assert errors == []
 
 
+def test_share_masks_a_password_unless_the_learner_chooses_otherwise(open_sandbox, shot, tmp_path):
+    sandbox = open_sandbox()
+    sandbox.press("Start")
+    dialog = sandbox.root.get_by_role("dialog")
+
+    def shared_value():
+        sandbox.download("Download file", tmp_path / "shared.k8slab")
+        return Lab.load(tmp_path / "shared.k8slab").get("configmap/first").data["password"]
+
+    sandbox.run("kubectl create configmap first --from-literal=password=dragon", "first created")
+    sandbox.press("Share…")
+    expect(dialog).to_contain_text("the value of password", timeout=PATIENCE)
+    shot(sandbox.page, "sandbox-share-masked")
+    assert shared_value().startswith("redacted")
+    dialog.get_by_label("Mask them").press("Space")
+    assert shared_value() == "dragon"
+    sandbox.press("Close")
+
+    sandbox.run("kubectl create configmap second --from-literal=password=second", "second created")
+    sandbox.press("Share…")
+    expect(dialog).to_contain_text("cannot be masked", timeout=PATIENCE)
+    expect(dialog.get_by_role("button", name="Download file")).to_be_hidden()
+    shot(sandbox.page, "sandbox-share-refused")
+    dialog.get_by_label("Mask secrets").uncheck()
+    assert shared_value() == "dragon"
+    sandbox.press("Close", "Export…", "Download replay")
+    expect(dialog).to_contain_text("the file is not written", timeout=PATIENCE)
+    shot(sandbox.page, "sandbox-export-refused")
+    dialog.get_by_label("Mask secrets").uncheck()
+    sandbox.press("Download replay")
+    expect(dialog).to_contain_text("press Download replay again", timeout=PATIENCE)
+
+
 def test_the_sandbox_is_saved_in_its_folder(open_sandbox, folder, request, shot, tmp_path):
     sandbox = open_sandbox()
     sandbox.press("Start")

@@ -190,5 +190,5 @@ function shareAdvice({ link, isTooLarge }: Shared, prefix?: string): string {
   const advice = isTooLarge
     ? _("The file is too large for a sandbox. Only a notebook can open it.")
     : _("Send the file. The recipient opens it with Open file in their sandbox.");
-  return prefix ? [_("A link to this cluster would be too long."), advice].join(" ") : advice;
+  return prefix ? [_("This cluster does not fit into a link."), advice].join(" ") : advice;
 }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import zlib
 from base64 import b64decode
 from collections import Counter
@@ -17,6 +18,7 @@ from k8slab.engine.cluster.persistence.dump import dump
 from k8slab.engine.cluster.persistence.encoding import encode_record
 from k8slab.engine.cluster.persistence.load import load
 from k8slab.engine.cluster.persistence.packing import pack, unpack
+from k8slab.engine.cluster.persistence.savedlab import MALFORMED
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.board.cells import app_name
 from k8slab.explain.views.state import pod_state
@@ -32,8 +34,10 @@ if TYPE_CHECKING:
 _USER_DIRECTORIES = ("/root/", "/home/", "/tmp/")
 #: The fields whose values name a key of a Secret or a ConfigMap, which may be the word `password`.
 _KEY_FIELDS = ("key", "path", "subPath")
-#: The start of gzip data as a file's text and in base64, and the most bytes of it that are searched.
-_GZIP, _ENCODED_GZIP, _MAX_UNZIPPED = "\x1f\udc8b", "H4sI", 20_000_000
+#: The start of a gzip file, and gzip or zlib data in base64, as in a Helm release or a snapshot of etcd.
+_GZIP, _ENCODED = "\x1f\udc8b", re.compile(r"(?<![A-Za-z0-9+/])(?:H4sI|e[AFJN])[A-Za-z0-9+/]{20,}=*")
+#: The most bytes of compressed content that are searched for known secrets, and that are parsed for further ones.
+_MAX_SEARCHED, _MAX_PARSED = 50_000_000, 200_000
 
 
 class MaskedCluster(NamedTuple):
@@ -69,7 +73,11 @@ def masked_cluster(cluster: Cluster) -> MaskedCluster:
         copy = _replayed(cluster, [one._replace(data=data) for one, data in zip(entries, inputs, strict=True)])
     # The state also has the values that programs have generated, which no input holds.
     if copy is None or mask.left_in(_texts(_state(copy))):
-        copy = load(encode_record(_packed(record)) for record in masked(_state(cluster)))
+        records = masked(_state(cluster))
+        try:
+            copy = load(encode_record(_packed(record)) for record in records)
+        except (K8sLabError, *MALFORMED):  # For example, the layer of a built image no longer has its digest.
+            raise _refusal(", ".join(mask.descriptions(placeholders.values)), is_twin(cluster)) from None
     return MaskedCluster(copy, mask.descriptions(placeholders.values), convert)
 
 
@@ -80,8 +88,8 @@ def is_twin(cluster: Cluster) -> bool:
 
 def _refusal(what: str, has_dump: bool) -> ExportError:
     problem = _(
-        "This cluster cannot be masked, because {what} is too short to replace, is in a compressed file, "
-        "or is also a name or an image."
+        "This cluster cannot be masked, because {what} is too short to replace, "
+        "or is also part of a name, an image or a compressed file."
     )
     for_twin = _("Replace the value in the dump, and import the dump again.")
     for_own = _("If none of its secrets is confidential, share it without masking.")
@@ -96,7 +104,7 @@ def pod_states(cluster: Cluster) -> list[tuple[tuple[str, str, int], int]]:
 
 def _replayed(original: Cluster, entries: list[Entry]) -> Cluster | None:
     """Return the cluster of a masked journal, or None if its history differs from the original's."""
-    with suppress(K8sLabError):
+    with suppress(K8sLabError, *MALFORMED):
         copy = replay(Journal(entry._replace(data=_packed(entry.data)) for entry in entries))
         with copy.gate.lock:
             if (copy.store.revision, pod_states(copy)) == (original.store.revision, pod_states(original)):
@@ -115,7 +123,8 @@ def _sources(cluster: Cluster, entries: list[Entry]) -> Sources:
     machines = (record for record in entries[0].data.get("records", ()) if record["kind"] == "machine")
     files = (file for machine in machines for file in machine.get("files", {}).items())
     texts = [text for path, text in files if path.startswith(_USER_DIRECTORIES) and isinstance(text, str)]
-    texts += filter(None, map(_unzipped, _strings([entry.data for entry in entries])))
+    unzipped = _decompressed(set(_strings([entry.data for entry in entries])))
+    texts += sorted(text for text in unzipped if len(text) <= _MAX_PARSED)
     return Sources(cluster.gate.actions.commands(), texts=texts, secrets=objects)
 
 
@@ -163,13 +172,14 @@ def _strings(value: Any, field: str = "") -> Iterator[str]:
 def _texts(data: Any) -> Iterable[str]:
     """Return all that a recipient can read in plain data."""
     strings = dict.fromkeys(_strings(data))
-    return [*strings, *filter(None, map(_unzipped, strings))]
+    return [*strings, *_decompressed(strings)]
 
 
-def _unzipped(text: str) -> str:
-    """Return the content of a gzip file, which may be in base64, or "" for any other text."""
-    with suppress(ValueError, zlib.error):
-        if text.startswith((_GZIP, _ENCODED_GZIP)):
-            data = text.encode(errors="surrogateescape") if text.startswith(_GZIP) else b64decode(text)
-            return zlib.decompressobj(zlib.MAX_WBITS | 16).decompress(data, _MAX_UNZIPPED).decode(errors="replace")
-    return ""
+def _decompressed(texts: Iterable[str]) -> Iterator[str]:
+    """Yield the content of the compressed data in some texts."""
+    for text in texts:
+        for part in [text] if text.startswith(_GZIP) else _ENCODED.findall(text):
+            with suppress(ValueError, zlib.error):
+                data = part.encode(errors="surrogateescape") if part.startswith(_GZIP) else b64decode(part)
+                # Adding 32 to the window's size accepts the headers of both formats.
+                yield zlib.decompressobj(zlib.MAX_WBITS + 32).decompress(data, _MAX_SEARCHED).decode(errors="replace")

@@ -97,6 +97,8 @@ class SecretValues:
         # `grep` prints single lines of a file that a Secret holds.
         lines = (line.strip() for value in scan.keys if "\n" in value for line in value.splitlines())
         self._lines = {line for line in lines if len(line) >= MIN_LENGTH and line not in scan.found}
+        # Every certificate has the same first and last line.
+        self._lines -= {line for line in self._lines if line.startswith(("-----BEGIN ", "-----END "))}
         self._described |= dict.fromkeys(sorted(self._lines), _("a Secret's value"))
         self._spellings = [Spellings(value) for value in self._described]
         self._reach: dict[str, Reach] = {}

@@ -70,7 +70,7 @@ def test_a_password_that_is_also_a_name_or_an_image_is_refused(password, name):
     if name in ("a.png", "a.gif"):
         pytest.importorskip("av")
     lab = lab_with(f"run {password} --image=postgres:17 --env=POSTGRES_PASSWORD={password}")
-    with pytest.raises(K8sLabError, match="not written.*POSTGRES_PASSWORD.*distinctive value.*mask=False"):
+    with pytest.raises(K8sLabError, match=r"not written.*POSTGRES_PASSWORD.*distinctive value.*mask=False"):
         lab.export(name)
     assert not Path(name).exists()
     assert lab.export(name, mask=False).exists()
@@ -99,7 +99,9 @@ def test_a_demo_names_the_pods_that_its_placeholders_create():
 
 def test_a_wrong_password_stays_wrong():
     login = "exec db -- sh -c 'PGPASSWORD={} psql -h $(hostname -i) -U postgres -c \"select 1\"'"
-    lab = lab_with("run db --image=postgres:17 --env=POSTGRES_PASSWORD=tomato", *map(login.format, ("tomato", "radish")))
+    lab = lab_with(
+        "run db --image=postgres:17 --env=POSTGRES_PASSWORD=tomato", *map(login.format, ("tomato", "radish"))
+    )
     server, right, wrong = re.findall(r"PASSWORD=(\w+)", lab.export("a.yaml").read_text())
     assert server == right != wrong and server.startswith("redacted") and wrong.startswith("redacted")
 

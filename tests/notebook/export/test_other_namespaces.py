@@ -107,7 +107,9 @@ def bars(lab, **options):
             sizes += content["sizes"]
             count = len(table) // 12
             columns = struct.unpack(f"<{count}I{count}I{count}H{count}B{count}B", table)
-            pods += [[sizes[size], node, state] for size, _, node, state, _ in (columns[n::count] for n in range(count))]
+            pods += [
+                [sizes[size], node, state] for size, _, node, state, _ in (columns[n::count] for n in range(count))
+            ]
             for slot, node, state, *_rest in RECORD.iter_unpack(records):
                 if slot < NODE_RECORD:
                     pods[slot][1:] = node, state

@@ -15,7 +15,7 @@ from k8slab.notebook.export.arguments import public_command
 from k8slab.notebook.export.masking import ReplayMask, Sources
 from k8slab.notebook.lab.export_files import export_scenario
 from k8slab.notebook.lab.scenario import find, lab_for, rehearse
-from tests.notebook.export.planted import CASES, GENERATED, LATER_CASES, POD, WORDS, leaked, plant
+from tests.notebook.export.planted import CASES, GENERATED, LATER_CASES, WORDS, leaked, plant
 from tests.notebook.export.unpacking import all_text, recording_of
 
 

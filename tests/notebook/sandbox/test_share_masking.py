@@ -130,7 +130,26 @@ def test_a_learners_cluster_is_masked_unless_they_choose_otherwise(sandbox):
     assert not re.search("zq-[a-z]{2}|dragon", readable(shared["file"]) + readable(shared["link"]))
     assert sandbox.open_link(shared["link"])["notice"] == ""
     login = "PGPASSWORD=$POSTGRES_PASSWORD psql -h $(hostname -i) -U postgres -c 'select 1'"
-    assert sandbox.lab.kubectl(f"exec deploy/db -- sh -c {json.dumps(login).replace('$', chr(92) + '$')}").exit_code == 0
+    assert (
+        sandbox.lab.kubectl(f"exec deploy/db -- sh -c {json.dumps(login).replace('$', chr(92) + '$')}").exit_code == 0
+    )
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "tar czf a.tgz .env",
+        "printf 'FROM nginx\\nCOPY .env /a\\n' > Dockerfile; docker build -t mine .",
+        "kubectl create secret generic a --from-env-file=.env; cd /etc/kubernetes/pki/etcd; "
+        "etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /root/a.db",
+    ],
+    ids=["archive", "image", "snapshot"],
+)
+def test_a_password_in_packed_data_is_not_shared(sandbox, command):
+    run(sandbox.lab, "echo PASSWORD=zq-in-a-file > .env", command)
+    shared = sandbox.share()
+    assert "share it without masking" in shared["error"] and (shared["file"], shared["link"]) == ("", "")
+    assert sandbox.share(mask=False)["file"]
 
 
 def test_a_cluster_without_secrets_is_shared_as_it_is(sandbox):
