@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from base64 import b64decode
+from base64 import b64decode, b64encode
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import cached_property
 from typing import Any
+from urllib.parse import quote
 
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import named_by
@@ -70,9 +71,12 @@ class SecretMask:
 
     @cached_property
     def _values(self) -> set[str]:
-        """Each value and each of its lines, also as a shell's ``echo`` and a JSON string would print them."""
+        """Each value and each of its lines, also as ``echo`` prints them, and in JSON, in a URL and in base64."""
         parts = {part.strip() for value in self._read() for part in (value, *value.splitlines())}
-        forms = (form for part in parts for form in (part, " ".join(part.split()), json.dumps(part)[1:-1]))
+        forms = {form for part in parts for form in (part, " ".join(part.split()), json.dumps(part)[1:-1])}
+        for data in (part.encode(errors="replace") for part in parts if len(part) >= MIN_LENGTH):
+            # `echo` adds a line break before `base64` encodes the value.
+            forms |= {quote(data, safe=""), b64encode(data).decode(), b64encode(data + b"\n").decode()}
         return {form for form in forms if len(form) >= MIN_LENGTH}
 
     def _read(self) -> Iterator[str]:

@@ -176,7 +176,8 @@ class SecretScan:
         value = _TAINT_EFFECT.sub("", value.strip())
         if EXPANSION not in value and not _NO_VALUE.fullmatch(value) and not _PLACEHOLDER.fullmatch(value):
             self.found.setdefault(value, what)
-            if is_password:
+            # In escaped text, a pattern may take the backslash before a quote for a value.
+            if is_password and value.strip("\\"):
                 self.passwords.add(value)
 
     def _named(self, name: Any, value: Any) -> None:

@@ -84,3 +84,11 @@ def test_a_rule_still_recognizes_an_address_from_a_secret():
     lab.apply(pod("app", "nc $DB_HOST 5432", source), echo=False)
     lab.run("30s")
     assert "has no Service `database`" in find(lab).findings[0].sentence
+
+
+def test_a_value_is_masked_in_a_url_and_in_base64():
+    lab = Lab(workers=0)
+    lab.kubectl("create secret generic db --from-literal=password=p@ss/word", echo=False)
+    with lab.lock:
+        masked = SecretMask(lab.cluster).log("pg://me:p%40ss%2Fword@db cEBzcy93b3Jk cEBzcy93b3JkCg==")
+    assert masked == f"pg://me:{MASK}@db {MASK} {MASK}"

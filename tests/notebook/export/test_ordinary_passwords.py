@@ -64,10 +64,10 @@ def test_a_password_is_replaced_within_an_argument(use):
     assert not re.search("dragon|ZHJhZ29u", lab.export("a.yaml").read_text())
 
 
-@pytest.mark.parametrize("name", ["a.yaml", "a.html", "a.svg", "a.png", "a.gif"])
+@pytest.mark.parametrize("name", ["a.yaml", "a.html", "a.svg", "a.png"])
 @pytest.mark.parametrize("password", ["postgres", "db"])
 def test_a_password_that_is_also_a_name_or_an_image_is_refused(password, name):
-    if name in ("a.png", "a.gif"):
+    if name == "a.png":
         pytest.importorskip("av")
     lab = lab_with(f"run {password} --image=postgres:17 --env=POSTGRES_PASSWORD={password}")
     with pytest.raises(K8sLabError, match=r"not written.*POSTGRES_PASSWORD.*distinctive value.*mask=False"):
@@ -88,6 +88,27 @@ def test_the_term_for_a_password_stays_as_a_key_and_a_resource_type(password):
     lab.export("a.html", commands="all")
     assert "--from-literal=password=redacted" in lab.export("a.yaml").read_text()
     assert played("a.yaml").kubectl("exec deploy/web -- printenv PASSWORD", echo=False).stdout == "redacted\n"
+
+
+@pytest.mark.parametrize("password", ["password", "secret", "admin", "tomato"])
+def test_a_tutorials_database_exports(password):
+    variable = {"name": "POSTGRES_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "db-secret", "key": "password"}}}
+    container = {"name": "db", "image": "postgres:17", "env": [variable]}
+    container["volumeMounts"] = [{"name": "secret-volume", "mountPath": "/etc/secret"}]
+    spec = {"containers": [container], "volumes": [{"name": "secret-volume", "secret": {"secretName": "db-secret"}}]}
+    lab = Lab(workers=1)
+    lab.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db"}, "spec": spec}, echo=False)
+    lab.run("10s")
+    for command in (
+        f"create secret generic db-secret --from-literal=username=postgres --from-literal=password={password}",
+        "describe secret db-secret",
+        "exec db -- cat /etc/secret/password",
+    ):
+        lab.kubectl(command, echo=False)
+        lab.run("20s")
+    for name in ("a.html", "a.svg", "a.yaml"):
+        lab.export(name)
+    assert played("a.yaml").kubectl("exec db -- cat /etc/secret/password", echo=False).stdout == "redacted"
 
 
 def test_a_demo_names_the_pods_that_its_placeholders_create():

@@ -165,9 +165,8 @@ def test_data_that_curl_sent_is_in_the_file_and_in_the_link(sandbox):
         "kubectl proxy &",
         f"curl {body} localhost:8001/api/v1/namespaces/default/secrets",
     )
-    text, shared = sandbox.dump(), sandbox.share()
-    *stored_secrets, token = shared["secrets"]
-    assert (len(stored_secrets), token) == (2, "a token in the input of a command")
+    text, shared = sandbox.dump(), sandbox.share(mask=False)
+    assert sandbox.share()["secrets"] == ["a token"]
     for reopen, stored in ((sandbox.restore, text), (sandbox.open_link, shared["link"])):
         assert reopen(stored)["notice"] == ""
         assert type_lines(sandbox.lab, "curl -s worker-1:30080/orders") == "Tea\nCake\n"
