@@ -136,7 +136,8 @@ class Map:
         if is_system(obj) and self.namespace != "kube-system":
             return False
         if self.namespace:
-            return namespace == self.namespace or (obj.kind == "PersistentVolume" and not _is_bound(obj))
+            # A volume that is reserved for a claim belongs to that claim's namespace, even before it is bound.
+            return namespace == self.namespace or (obj.kind == "PersistentVolume" and not namespace)
         return not (namespace or "").startswith("kube-")
 
     def _add_objects(self) -> None:
@@ -337,10 +338,6 @@ def _is_linked(graph: Graph, obj: Any, target: Key) -> bool:
         return False
     # A bound claim reaches its StorageClass through its volume.
     return not (target.kind == "StorageClass" and fields.field(obj, "spec.volumeName"))
-
-
-def _is_bound(volume: Any) -> bool:
-    return bool(fields.field(volume, "status.phase") == "Bound")
 
 
 def _sample_id(pod: Any) -> tuple[Any, ...]:
