@@ -218,10 +218,10 @@ class Process(Consumption):
             return (*(port for program, _ in servers for port in program.ports or ()), *others)
         return others + tuple(value for at, _, value, _ in self._select(now, "listen") if self.started + at <= now)
 
-    def answer(self, request: HTTPRequest, now: int) -> int:
-        """Return the HTTP status of a probe's GET request; 0: connection refused, -1: not HTTP."""
+    def answer(self, request: HTTPRequest, now: int) -> Answer:
+        """Return the response to a probe's GET request."""
         # The probe itself checks that its scheme matches the program's use of TLS.
-        request = request._replace(tls=self.program.tls)
+        request = request._replace(tls=self.program.tls or (request.tls and self.has_certificate(request.port, now)))
         filed = self._files_probes(now)
         if filed:
             request = request._replace(client=gateway_of(own_address(self.files_at(now))))
@@ -229,7 +229,12 @@ class Process(Consumption):
         if (filed or CHANGING in self.kept) and self.publish is not None:
             for file, text in answer.files:
                 self.publish(self, file, text)
-        return -1 if answer.status in (OTHER, EMPTY) else answer.status
+        return answer
+
+    def has_certificate(self, port: int, now: int) -> bool:
+        """Return whether a server's own configuration enables TLS on a port, as nginx's `listen 443 ssl` does."""
+        handshake = HTTPRequest(port=port, tls=True, protocol="tls")
+        return "BEGIN CERTIFICATE" in self.exchange(handshake, now, False).body
 
     def _files_probes(self, now: int) -> bool:
         """Return whether this is a recently started nginx that logs probes to a volume for a sidecar."""

@@ -38,6 +38,8 @@ CLEAR = (
 """Servers that do not support TLS, except on ports 443 and 8443."""
 _ONLY_HEAD = re.compile(r"</head>\s*</html>\s*$")
 _TITLE = re.compile(r"<title>([^<]*)</title>")
+_REDIRECTING = re.compile(r"Redirecting to (\S+)$")
+"""The body of a redirect from Express, which names its target."""
 _HTML = ("Content-Type", "text/html; charset=utf-8")
 
 
@@ -78,7 +80,7 @@ def _response(process: Process, program: Program, request: HTTPRequest, now: int
     if request.route in program.pages:
         return _page(process, program.pages[request.route], status or 200)
     if status is None and program.root:
-        return Answer(*_from_files(program.root, request.route, files))
+        return _from_files(program.root, request.route, files)
     status = status or program.status or OTHER
     line = f'{request.client} "{request.method} {request.path}" {status}'
     if status == 200 and (page := process.page) is not None and program.body == page.summary:
@@ -135,7 +137,8 @@ def _page(process: Execution, text: str, status: int) -> Answer:
     for name, value in known.items():
         text = text.replace("{" + name + "}", value)
     kind = "application/json" if text[:1] in "{[" else "text/html" if text[:1] == "<" else "text/plain"
-    return Answer(status, text, (("Content-Type", kind),))
+    moved = _REDIRECTING.search(text) if 300 <= status < 400 else None
+    return Answer(status, text, (("Content-Type", kind), *([("Location", moved[1])] if moved else [])))
 
 
 def unhidden(files: Files, mounts: tuple[str, ...]) -> Files:
@@ -159,13 +162,15 @@ def _declared(program: Program, path: str) -> int | None:
     return None
 
 
-def _from_files(root: str, path: str, files: Files) -> tuple[int, str]:
+def _from_files(root: str, path: str, files: Files) -> Answer:
     """Serve a path from files: the file, a directory's index, a redirect to it, or an error status."""
     full = root + posixpath.normpath("/" + path.lstrip("/"))
     if full in files:
-        return 200, files[full]
+        return Answer(200, files[full])
     folder = full.rstrip("/") + "/"
     if folder + "index.html" in files:
-        return (200, files[folder + "index.html"]) if path.endswith("/") else (301, "")
+        if not path.endswith("/"):
+            return Answer(301, "", (("Location", path + "/"),))
+        return Answer(200, files[folder + "index.html"])
     exists = folder == root + "/" or any(name.startswith(folder) for name in files)
-    return (403 if exists else 404), ""
+    return Answer(403 if exists else 404)

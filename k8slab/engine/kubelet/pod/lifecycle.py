@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.engine.kubelet.pod.container import Container
-from k8slab.engine.kubelet.prober.run import PLAIN, asked, fetch, port_number, url
+from k8slab.engine.kubelet.prober.run import PLAIN, fetch, port_number
 from k8slab.kube.api import core_v1 as core
 from k8slab.programs.containers.command_support import lacks_command
 from k8slab.programs.runtime.dialects import SHELLS
@@ -68,16 +68,16 @@ def run_hook(hook: core.LifecycleHandler | None, container: Container, worker: A
 
 def _request(get: core.HTTPGetAction, container: Container, worker: Any, now: int) -> HookResult:
     """Run an httpGet hook. Unlike a probe, it succeeds with any status code, and falls back from HTTPS to HTTP."""
-    asks = asked(core.Probe(httpGet=get), container, worker, now)
-    status, trouble = fetch(get, container, worker, now, asks)
+    last = fetch(get, container, worker, now)
+    trouble = last.error
     address = f"{get.host or worker.ip}:{port_number(container.spec, get.port)}"
-    if trouble == PLAIN and not fetch(get.replace(scheme="HTTP"), container, worker, now, asks)[1]:
+    if trouble == PLAIN and not fetch(get.replace(scheme="HTTP"), container, worker, now).error:
         text = f"request to HTTPS lifecycle hook {address} got HTTP response, retry with HTTP succeeded"
         worker.event("Warning", "LifecycleHTTPFallback", text)
         trouble = ""
     took = 0
-    if status == NO_ANSWER and trouble:
-        took, trouble = DIALS, f"dial tcp {address}: i/o timeout"
+    if last.answer.status == NO_ANSWER and trouble:
+        took, trouble = DIALS, f"dial tcp {last.request.host}:{last.request.port}: i/o timeout"
     if trouble:
-        return HookResult(took, f"Get {quoted(url(get, container, worker.ip))}: {trouble}")
+        return HookResult(took, f"Get {quoted(last.url)}: {trouble}")
     return HookResult(10 * MILLISECOND, "")

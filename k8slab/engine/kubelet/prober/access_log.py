@@ -12,7 +12,9 @@ from typing import Any
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.prober.probes import STARTUP
-from k8slab.engine.kubelet.prober.run import request_of
+from k8slab.engine.kubelet.prober.redirects import follow
+from k8slab.engine.kubelet.prober.run import request_of, url
+from k8slab.programs.runtime.exchange import Answer, HTTPRequest
 from k8slab.programs.runtime.resolver import gateway_of
 
 LOGGING = ("nginx", "apache")
@@ -34,10 +36,24 @@ def probe_lines(worker: Worker, container: Container, process: Any, until: int) 
     for probe in probes:
         request = request_of(probe.spec.httpGet, container, worker.ip)._replace(client=client)
         turns, unheard = probe.turns_of_run(process.started, until), request._replace(unheard=1)
-        own = [(at, line) for at in turns[:MOST] for line in process.exchange(unheard, at, False).log]
+        address = url(probe.spec.httpGet, container, worker.ip)
+        own = [(at, line) for at in turns[:MOST] for line in _logged(process, address, unheard, at)]
         lines += own
         if own and len(turns) > MOST:
             lines.append((turns[MOST], ENOUGH.format(probe.kind.lower())))
+    return lines
+
+
+def _logged(process: Any, address: str, first: HTTPRequest, at: int) -> list[str]:
+    """Return the log lines for one run of a probe, which has a request for each redirect that it follows."""
+    lines: list[str] = []
+
+    def send(request: HTTPRequest) -> tuple[Answer, str]:
+        answer = process.exchange(request, at, False)
+        lines.extend(answer.log)
+        return answer, ""
+
+    follow(address, first, send)
     return lines
 
 

@@ -2,7 +2,7 @@
 
 A probe runs at the same times as in the kubelet's prober. Programs are deterministic, so a run that cannot have a
 different result or any side effect is skipped. The next simulated run is when the program's responses change, or when a
-threshold is reached. Failing probes always run, because each failure is an event.
+threshold is reached. Probes that fail or warn always run, because each such result is an event.
 """
 
 from __future__ import annotations
@@ -325,6 +325,9 @@ class Probe:
                 self.worker.end_waits(self.container, Wait.PROBE_DELAY)
         if outcome.success:
             self.worker.end_waits(self.container, _FAILING[self.kind])
+            if outcome.warning:
+                text = f"{self.kind} probe warning: {outcome.output}"
+                self.worker.event("Warning", "ProbeWarning", text, self.container)
         else:
             text = f"{self.kind} probe failed: {outcome.output}"
             self.worker.event("Warning", "Unhealthy", text, self.container)
@@ -339,7 +342,8 @@ class Probe:
             self._report_failure(outcome, now, text)
         if not self.held:
             # A command that writes files must run every period, and other containers can change unnoticed.
-            if asks is not self.container or self.container.process.inputs() != known:
+            is_elsewhere = asks is not self.container or outcome.elsewhere
+            if outcome.warning or is_elsewhere or self.container.process.inputs() != known:
                 self._next(now)
             else:
                 self._plan(now, outcome.success, wanted)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from functools import partial
 from typing import Any, Literal, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
@@ -10,12 +11,13 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.pod.environment import expand
 from k8slab.engine.kubelet.pod.etc_files import NODE_SERVER
+from k8slab.engine.kubelet.prober.redirects import Fetched, follow
 from k8slab.engine.kubelet.processes.listeners import hears
 from k8slab.kube.api import core_v1 as core
 from k8slab.programs.containers.process import PROBE
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.dialects import SHELLS
-from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
+from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
 from k8slab.programs.runtime.numbers_text import quoted
 
 with lazy_imports(globals()):
@@ -23,6 +25,7 @@ with lazy_imports(globals()):
 
 TLS_PORTS = frozenset((443, 4443, 5443, 6443, 8443, 9443, 10250, 10257, 10258, 10259))
 NO_COMMAND = 127
+MAX_BODY = 10 * 1024
 TIMED_OUT = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 PLAIN = "http: server gave HTTP response to HTTPS client"
 MALFORMED = "net/http: HTTP/1.x transport connection broken: malformed HTTP response"
@@ -43,6 +46,10 @@ class Outcome(NamedTuple):
     failure: Literal["status", "refused", "timeout", "command", "other"] = "other"
     code: int = 0
     """The HTTP status, or the command's exit code."""
+    warning: bool = False
+    """Whether the probe succeeded with a warning, because it did not follow a redirect."""
+    elsewhere: bool = False
+    """Whether a redirect led to another container, or out of the Pod."""
 
 
 def failed(spec: core.Probe) -> Outcome:
@@ -78,7 +85,7 @@ def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
     if action is not None and not port_number(own.spec, action.port):
         return Outcome(False, f'port "{action.port}" not found', unknown=True)
     if spec.httpGet is not None:
-        return _http(spec, own, worker, now, asks)
+        return _http(spec, own, worker, now)
     if spec.tcpSocket is not None:
         host, port = spec.tcpSocket.host or worker.ip, port_number(own.spec, spec.tcpSocket.port)
         if asks is not None:
@@ -95,17 +102,24 @@ def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
     return _exec(spec, own, now)
 
 
-def _http(spec: core.Probe, own: Container, worker: Any, now: int, asks: Container | None) -> Outcome:
-    status, trouble = fetch(spec.httpGet, own, worker, now, asks)
-    if asks is not None and status > 0 and max(asks.process.program.latency, _under_load(asks)) > _timeout(spec):
+def _http(spec: core.Probe, own: Container, worker: Any, now: int) -> Outcome:
+    last = fetch(spec.httpGet, own, worker, now)
+    status, trouble = last.answer.status, last.error
+    asks = _listener(last.request.host, last.request.port, own, worker, now)
+    took = 0 if asks is None else last.requests * max(asks.process.program.latency, _under_load(asks))
+    if status > 0 and took > _timeout(spec):
         trouble = TIMED_OUT
     if trouble:
-        output = f"Get {quoted(url(spec.httpGet, own, worker.ip))}: {trouble}"
+        output = f"Get {quoted(last.url)}: {trouble}"
         if trouble == TIMED_OUT:
             return Outcome(False, output, failure="timeout")
-        return Outcome(False, output, failure="refused" if status == REFUSED and trouble != PLAIN else "other")
-    if 200 <= status < 400:
-        return Outcome(True, "")
+        # The explanation of a refused connection names the probe's own port, which did answer before a redirect.
+        is_refused = status == REFUSED and trouble != PLAIN and last.requests == 1
+        return Outcome(False, output, failure="refused" if is_refused else "other")
+    if 200 <= status < 300:
+        return Outcome(True, "", elsewhere=asks is not own)
+    if 300 <= status < 400:
+        return Outcome(True, f"Probe terminated redirects, Response body: {last.answer.body[:MAX_BODY]}", warning=True)
     return Outcome(False, f"HTTP probe failed with statuscode: {status}", failure="status", code=status)
 
 
@@ -118,19 +132,25 @@ def _under_load(container: Container) -> int:
     return container.queue.single if container.queue is not None else 0
 
 
-def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int, asks: Container | None) -> tuple[int, str]:
-    """Send the kubelet's HTTP request, and return the status code and any error message of Go's client."""
-    request = request_of(get, own, worker.ip)
+def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int) -> Fetched:
+    """Send the kubelet's HTTP request, and follow its redirects."""
+    send = partial(_send, own, worker, now)
+    return follow(url(get, own, worker.ip), request_of(get, own, worker.ip), send)
+
+
+def _send(own: Container, worker: Any, now: int, request: HTTPRequest) -> tuple[Answer, str]:
+    """Send one request, and return the response and any error message of Go's client."""
     host, port, secure = request.host, request.port, request.tls
+    asks = _listener(host, port, own, worker, now)
     if asks is None:
-        status = worker.kubelet.world.ask(None, queries.Exchange(host, port, request)).status
-        return status, PLAIN if secure and status == OTHER else _trouble(status, host, port)
-    status = asks.process.answer(request, now) if hears(asks, port, _client(worker)) else REFUSED
-    if status > 0 and secure and not speaks_tls(asks, port):
-        return 0, PLAIN
-    if status > 0 and not secure and asks.process.program.tls:
-        return 400, ""
-    return status, _trouble(OTHER if status < 0 else status, host, port)
+        answer = worker.kubelet.world.ask(None, queries.Exchange(host, port, request))
+        return answer, PLAIN if secure and answer.status == OTHER else _trouble(answer.status, host, port)
+    answer = asks.process.answer(request, now) if hears(asks, port, _client(worker)) else Answer(REFUSED)
+    if answer.status > 0 and secure and not speaks_tls(asks, port, now):
+        return Answer(REFUSED), PLAIN
+    if answer.status > 0 and not secure and asks.process.program.tls:
+        return Answer(400), ""
+    return answer, _trouble(OTHER if answer.status < 0 else answer.status, host, port)
 
 
 def request_of(get: core.HTTPGetAction, own: Container, ip: str) -> HTTPRequest:
@@ -207,10 +227,10 @@ def _awaits(process: Any, argv: list[str], now: int) -> bool:
     return process.program.stand_in and process.script is None and names_missing(argv, process.files_at(now))
 
 
-def speaks_tls(container: Container, port: int) -> bool:
+def speaks_tls(container: Container, port: int, now: int) -> bool:
     """Return whether a port serves HTTPS: the program uses TLS or is a placeholder, or it is a usual TLS port."""
     program = container.process.program
-    return program.tls or program.stand_in or port in TLS_PORTS
+    return program.tls or program.stand_in or port in TLS_PORTS or container.process.has_certificate(port, now)
 
 
 def port_number(container: core.Container, port: int | str) -> int:
