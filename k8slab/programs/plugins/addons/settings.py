@@ -58,7 +58,7 @@ METALLB = AddonSettings(
     },
 )
 
-_ANALYSIS = "args" + below("metrics", "name count interval initialDelay failureLimit provider.job")
+_ANALYSIS = "args templates" + below("metrics", "name count interval initialDelay failureLimit provider.job")
 # Argo CD and Argo Rollouts share an API group, so they have one declaration.
 ARGO = AddonSettings(
     "Argo",
@@ -69,7 +69,7 @@ ARGO = AddonSettings(
         + below("workloadRef", "apiVersion kind name")
         + below("strategy.canary", "canaryService stableService analysis steps.setWeight steps.pause steps.analysis")
         + below("strategy.blueGreen", "activeService previewService prePromotionAnalysis scaleDownDelaySeconds")
-        + below("strategy.blueGreen", "autoPromotionEnabled autoPromotionSeconds"),
+        + below("strategy.blueGreen", "autoPromotionEnabled autoPromotionSeconds postPromotionAnalysis"),
         "AnalysisTemplate": _ANALYSIS,
         "ClusterAnalysisTemplate": _ANALYSIS,
     },

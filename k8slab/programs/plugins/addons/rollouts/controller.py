@@ -1,6 +1,7 @@
 """The Argo Rollouts controller, which runs a Rollout's Pods and performs canary and blue-green updates.
 
-It follows `argo-rollouts/rollout/canary.go`, `bluegreen.go` and `pause.go`. Experiment steps pass immediately.
+It follows `argo-rollouts/rollout/canary.go`, `bluegreen.go` and `pause.go`.
+If the lab cannot evaluate a metric or an experiment, the update pauses as it does for an inconclusive result.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from typing import Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import parse_duration
+from k8slab.base.sim.not_simulated import EVENT_REASON
 from k8slab.base.sim.timestamps import parse_rfc3339, rfc3339
 from k8slab.kube.client import Result
 from k8slab.programs.plugins.addons.operator_base import Operator
@@ -25,6 +27,11 @@ RETIREMENT = 30
 """Seconds for which the old Pods keep running after the Service has switched away from them."""
 MEASURING = Result(requeue_after=2 * SECOND)
 """The requeue interval while an analysis is running."""
+DECIDE = (
+    "{why}. The update is paused. To continue it, run: kubectl patch rollout {name} -n {namespace} "
+    """--subresource=status --type=merge -p '{{"status":{{"pauseConditions":null}}}}'. """
+    """To abort it, use the patch '{{"status":{{"abort":true}}}}' instead."""
+)
 
 
 def argorollouts(task: ClientInput) -> Work:
@@ -84,43 +91,80 @@ class Run:
             return None
         skips = not self.stable or self.stable == versions.current or self.status.get("promoteFull")
         index, waits, there = len(steps) if skips else int(self.status.get("currentStepIndex") or 0), None, True
+        background = None if skips or not canary.get("analysis") else self._analysis(canary["analysis"], "")
+        start = int((canary.get("analysis") or {}).get("startingStep") or 0)
         while there and waits is None and index < len(steps):
             weights = [each["setWeight"] for each in steps[: index + 1] if "setWeight" in each]
             there = versions.share(int(weights[-1]) if weights else 0, self.stable, routed)
-            if there and "pause" in steps[index]:
-                waits = self._pause("CanaryPauseStep", (steps[index]["pause"] or {}).get("duration"))
-            elif there and "analysis" in steps[index]:
-                waits = self._analyse(steps[index]["analysis"], f"-{index}")
+            if there and background is not None and start <= index:
+                waits = self._await_decision(background)
+            if there and waits is None:
+                waits = self._perform(steps[index], index)
             index += there and waits is None
         self.status["currentStepIndex"] = index
-        beside = canary.get("analysis")
-        if beside and not skips and int(beside.get("startingStep") or 0) <= index < len(steps):
-            waits = self._analyse(beside, "") or waits
+        if background is not None and not steps:
+            waits = self._await_decision(background)
+        if background is not None and (start <= index < len(steps) or not steps):
+            measuring = self._judge(background)
+            # An update without steps does not wait for a running analysis, because that may never finish.
+            if steps or waits or self.status.get("abort"):
+                waits = measuring or waits
         if there and waits is None and versions.share(100, self.stable, routed):
             self._complete()
         self._point_service_at(canary.get("stableService"), self.stable or versions.current)
         self._point_service_at(canary.get("canaryService"), versions.current)
         return waits
 
+    def _perform(self, step: Data, index: int) -> Result | None:
+        """Perform a canary step whose Pods are ready. Return None once it is complete."""
+        if "pause" in step:
+            return self._pause("CanaryPauseStep", (step["pause"] or {}).get("duration"))
+        if "analysis" in step:
+            return self._analyse(step["analysis"], f"-{index}")
+        if "experiment" in step:
+            why = f"The experiment of step {index} is inconclusive, because k8slab does not run experiments"
+            return self._pause("InconclusiveExperiment", None, why)
+        if "plugin" in step:
+            return self._pause("CanaryPauseStep", None, f"k8slab does not run the plugin of step {index}")
+        return None
+
     def exchange(self, strategy: Data) -> Result | None:
         """Advance a blue-green update. The Service switches to the new version when all its Pods are ready."""
         versions, waits = self.versions, None
         if self.status.get("abort") and self.stable != versions.current:
+            self._activate(strategy, self.stable)
             return None
         versions.scale(versions.current, versions.wanted)
         self._point_service_at(strategy.get("previewService"), versions.current)
-        if self.stable != versions.current and versions.is_ready(versions.current, versions.wanted):
-            seconds, waiting = strategy.get("autoPromotionSeconds"), strategy.get("autoPromotionEnabled") is False
+        is_active = (self.status.get("blueGreen") or {}).get("activeSelector") == versions.current
+        if self.stable != versions.current and (is_active or versions.is_ready(versions.current, versions.wanted)):
             asks = self.stable and not self.status.get("promoteFull")
-            if asks and strategy.get("prePromotionAnalysis"):
-                waits = self._analyse(strategy["prePromotionAnalysis"], "-pre")
-            if asks and waits is None and (waiting or seconds):
-                waits = self._pause("BlueGreenPause", seconds)
+            if asks and not is_active:
+                waits = self._before_promotion(strategy)
+            is_active = waits is None
+            if asks and is_active and strategy.get("postPromotionAnalysis"):
+                self._activate(strategy, versions.current)
+                waits = self._analyse(strategy["postPromotionAnalysis"], "-post")
             if waits is None:
                 self._complete()
                 self.status["blueGreen"] = {"activeSelector": versions.current, "scaleDownDelayStartTime": self._now()}
-        self._point_service_at(strategy.get("activeService"), self.stable or versions.current)
+        self._activate(strategy, versions.current if is_active else self.stable)
         return waits or self._retire(strategy.get("scaleDownDelaySeconds"))
+
+    def _before_promotion(self, strategy: Data) -> Result | None:
+        """Wait for the analysis and the pause that precede the switch. Return None once both are over."""
+        seconds, waits = strategy.get("autoPromotionSeconds"), None
+        if strategy.get("prePromotionAnalysis"):
+            waits = self._analyse(strategy["prePromotionAnalysis"], "-pre")
+        if waits is None and (seconds or strategy.get("autoPromotionEnabled") is False):
+            waits = self._pause("BlueGreenPause", seconds)
+        return waits
+
+    def _activate(self, strategy: Data, version: str) -> None:
+        """Point the active Service at a version. `version` is "" until the first version is ready."""
+        self._point_service_at(strategy.get("activeService"), version or self.versions.current)
+        if version:
+            self.status["blueGreen"] = {**(self.status.get("blueGreen") or {}), "activeSelector": version}
 
     def told(self) -> Data:
         """Return the status that `kubectl get rollout` shows."""
@@ -168,8 +212,11 @@ class Run:
         """Return the microseconds left until a delay after the time `since` has passed."""
         return parse_rfc3339(since) + seconds - self.operator.clock.unix_us
 
-    def _pause(self, reason: str, duration: Any) -> Result | None:
-        """Pause the update. Return None once the duration has passed or the pause was removed from the status."""
+    def _pause(self, reason: str, duration: Any, not_simulated: str = "") -> Result | None:
+        """Pause the update. Return None once the duration has passed or the pause was removed from the status.
+
+        `not_simulated` says what the lab cannot evaluate, if that is the cause of the pause.
+        """
         causes = self.status.get("pauseConditions") or ()
         if self.status.get("controllerPause") and not causes:
             self.status.pop("controllerPause")
@@ -178,6 +225,10 @@ class Run:
             causes = [{"reason": reason, "startTime": self._now()}]
             self.status |= {"controllerPause": True, "pauseConditions": causes}
             self.operator.recorder.event(self.obj, "Normal", "RolloutPaused", f"Rollout is paused ({reason})")
+            if not_simulated:
+                metadata = self.obj.metadata
+                text = DECIDE.format(why=not_simulated, name=metadata.name, namespace=metadata.namespace)
+                self.operator.recorder.event(self.obj, "Warning", EVENT_REASON, text)
         if not duration:
             return Result()
         left = self._left(causes[0]["startTime"], parse_duration(duration))
@@ -186,11 +237,29 @@ class Run:
         del self.status["controllerPause"], self.status["pauseConditions"]
         return None
 
-    def _analyse(self, wanted: Data, suffix: str) -> Result | None:
-        """Wait for an analysis, which may abort the update. Return None once it has passed."""
+    def _analysis(self, wanted: Data, suffix: str) -> Analysis:
         current = self.versions.current
         name = f"{self.obj.metadata.name}-{current}-{self.versions.revision(current)}{suffix}"
-        verdict = Analysis(self.operator, self.obj, wanted, {"Stable": self.stable, "Latest": current}).judge(name)
+        return Analysis(self.operator, self.obj, name, wanted, {"Stable": self.stable, "Latest": current})
+
+    def _analyse(self, wanted: Data, suffix: str) -> Result | None:
+        """Wait for an analysis. Return None once it has passed, or a person has continued the update."""
+        analysis = self._analysis(wanted, suffix)
+        return self._judge(analysis) or self._await_decision(analysis)
+
+    def _await_decision(self, analysis: Analysis) -> Result | None:
+        """Pause the update if an analysis has a metric that the lab cannot measure, until a person continues it."""
+        why = analysis.undecided()
+        if not why:
+            return None
+        waits = self._pause("InconclusiveAnalysisRun", None, why)
+        if waits is None:
+            analysis.accept()
+        return waits
+
+    def _judge(self, analysis: Analysis) -> Result | None:
+        """Wait for the Jobs of an analysis, which may abort the update. Return None once they have passed."""
+        verdict = analysis.judge()
         if verdict.is_bad:
             self.status |= {"abort": True, "abortedAt": self._now(), "message": f"{self._aborted()}: {verdict.message}"}
             self.status = {key: value for key, value in self.status.items() if key not in PAUSE}
