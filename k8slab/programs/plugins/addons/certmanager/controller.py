@@ -18,7 +18,7 @@ from k8slab.kube.api.meta_v1 import ObjectMeta
 from k8slab.kube.client import Client, Informer
 from k8slab.kube.client.recorder import Recorder
 from k8slab.programs.plugins.addons.certmanager.ingress_shim import GROUP, CertificateShim
-from k8slab.programs.plugins.addons.certmanager.issuing import Authority, has_names, issue, public
+from k8slab.programs.plugins.addons.certmanager.issuing import Authority, has_names, issue, public, renewal_time
 from k8slab.programs.plugins.addons.settings import CERT_MANAGER
 from k8slab.programs.runtime.api_client import ClientInput, Work
 
@@ -58,6 +58,7 @@ class CertManager:
         self._recorder = Recorder(client, self.clock, client.trace, "cert-manager-certificates-issuing")
         self._shim = CertificateShim(client)
         self._waiting: set[str] = set()
+        self._renewals: dict[str, Any] = {}
         self._certificates = Informer(client, self.clock, CERTIFICATES)
         for informer in self._issuers.values():
             informer.add_handler(self._issuer, self._issuer_changed)
@@ -76,6 +77,9 @@ class CertManager:
         for informer in (*self._issuers.values(), self._certificates, self._secrets):
             informer.stop()
         self._shim.stop()
+        for timer in self._renewals.values():
+            self.clock.cancel(timer)
+        self._renewals.clear()
 
     def _issuer_changed(self, old: Any, new: Any) -> None:
         self._issuer(new)
@@ -156,7 +160,7 @@ class CertManager:
         return Authority(own, data.get("tls.key", ""), data.get("ca.crt") or own)
 
     def _write(self, certificate: Any, issuer: Any) -> bool:
-        """Create the Secret, or replace one that no longer matches the Certificate. Return False if that fails."""
+        """Create the Secret, or replace one that is outdated or due for renewal. Return False if that fails."""
         spec, metadata = certificate.spec, certificate.metadata
         try:
             old = self.client.get("secrets", spec["secretName"], metadata.namespace)
@@ -164,9 +168,12 @@ class CertManager:
             if error.code != 404:
                 return False
             old = None
-        if old is not None and not _is_outdated(old, certificate):
-            return True
         now = self.clock.unix_us // SECOND
+        if old is not None and (old.metadata.annotations or {}).get(f"{GROUP}/certificate-name") != metadata.name:
+            return True
+        if old is not None and not _is_outdated(old, certificate) and now < (due := renewal_time(_certificate_in(old))):
+            self._renew_at(due, certificate)
+            return True
         # A certificate that is issued again gets a new key and serial number.
         seed = self._seed(certificate) ^ (self.clock.now if _is_ready(certificate) else 0)
         try:
@@ -191,7 +198,14 @@ class CertManager:
         except ApiError:
             return False
         self._recorder.event(certificate, "Normal", "Issuing", "The certificate has been successfully issued")
+        self._renew_at(renewal_time(made.certificate), certificate)
         return True
+
+    def _renew_at(self, due: int, certificate: Any) -> None:
+        """Check a Certificate again at a Unix time in seconds."""
+        uid = certificate.metadata.uid
+        self.clock.cancel(self._renewals.get(uid))
+        self._renewals[uid] = self.clock.call_after(due * SECOND - self.clock.unix_us, self._issue, certificate)
 
     def _report(self, obj: Any, status: str, reason: str, message: str) -> None:
         """Set the `Ready` condition, unless it is already up to date."""
@@ -207,14 +221,15 @@ class CertManager:
             return  # After a conflicting update, the watch triggers another sync.
 
 
+def _certificate_in(secret: Secret) -> str:
+    return base64.b64decode((secret.data or {}).get("tls.crt", "")).decode(errors="replace")
+
+
 def _is_outdated(secret: Secret, certificate: Any) -> bool:
-    """Return whether a Secret was issued for this Certificate, but its issuer or DNS names have since changed."""
-    notes = secret.metadata.annotations or {}
-    if notes.get(f"{GROUP}/certificate-name") != certificate.metadata.name:
-        return False
-    text = base64.b64decode((secret.data or {}).get("tls.crt", "")).decode(errors="replace")
-    is_same_issuer = notes.get(f"{GROUP}/issuer-name") == certificate.spec["issuerRef"].get("name", "")
-    return not is_same_issuer or not has_names(text, certificate.spec)
+    """Return whether a Certificate's issuer or names have changed since its Secret was issued."""
+    issuer = (secret.metadata.annotations or {}).get(f"{GROUP}/issuer-name")
+    is_same_issuer = issuer == certificate.spec["issuerRef"].get("name", "")
+    return not is_same_issuer or not has_names(_certificate_in(secret), certificate.spec)
 
 
 def _named(informer: Informer, name: Any, namespace: str | None) -> list[Any]:

@@ -33,10 +33,23 @@ def public(seed: int, now: int) -> Authority:
 
 
 def has_names(text: str, spec: dict[str, Any]) -> bool:
-    """Return whether a certificate (PEM) has exactly the DNS names of a Certificate's spec."""
+    """Return whether a certificate (PEM) has the DNS names, IP addresses and common name of a Certificate's spec."""
     found = certificates.read(text)
-    shown = "".join(extensions.shown(each, "") for each in found.extensions) if found is not None else ""
-    return found is not None and set(re.findall(r"DNS:([^,\s]+)", shown)) == set(spec.get("dnsNames") or ())
+    if found is None or (spec.get("commonName") and found.subject.raw != subject(spec["commonName"])):
+        return False
+    shown = "".join(extensions.shown(each, "") for each in found.extensions)
+    addresses = {each for each in spec.get("ipAddresses") or () if ":" not in each}
+    has_addresses = set(re.findall(r"IP Address:(\d+\.[\d.]+)", shown)) == addresses
+    return has_addresses and set(re.findall(r"DNS:([^,\s]+)", shown)) == set(spec.get("dnsNames") or ())
+
+
+def renewal_time(text: str) -> int:
+    """Return the Unix time in seconds at which a certificate (PEM) has a third of its validity left; 0 if invalid."""
+    found = certificates.read(text)
+    if found is None:
+        return 0
+    start, end = (int(certificates.moment(each).timestamp()) for each in (found.start, found.end))
+    return end - (end - start) // 3
 
 
 def issue(spec: dict[str, Any], name: str, seed: int, now: int, days: int, signer: Authority | None) -> Served | None:

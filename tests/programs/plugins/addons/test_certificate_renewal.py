@@ -1,0 +1,53 @@
+"""cert-manager issues a certificate again when two thirds of its validity have passed, or its names change."""
+
+import base64
+
+import pytest
+
+from k8slab import Lab
+from k8slab.base.pki import certificates
+
+MANIFEST = """
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata: {name: own}
+spec: {selfSigned: {}}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata: {name: web}
+spec: {secretName: web, commonName: web, dnsNames: [web], ipAddresses: [10.0.0.1], issuerRef: {name: own}}
+"""
+
+
+@pytest.fixture(scope="module")
+def issued():
+    lab = Lab(workers=1)
+    lab.install("cert-manager", echo=False)
+    lab.apply(MANIFEST, echo=False)
+    lab.run("60s")
+    return lab
+
+
+def certificate(lab):
+    return certificates.read(base64.b64decode(lab.get("secret/web").data["tls.crt"]).decode())
+
+
+def test_a_certificate_is_renewed_30_days_before_it_expires(issued):
+    lab = issued.fork()
+    first = certificate(lab)
+    lab.run(f"{59 * 24}h")
+    assert certificate(lab) == first
+    lab.run("48h")
+    assert (certificates.moment(certificate(lab).end) - certificates.moment(first.end)).days == 59
+
+
+@pytest.mark.parametrize(
+    ("change", "is_new"),
+    [('"ipAddresses": ["10.0.0.2"]', True), ('"commonName": "shop"', True), ('"isCA": false', False)],
+)
+def test_a_certificate_is_issued_again_only_if_it_no_longer_fits(issued, change, is_new):
+    lab = issued.fork()
+    lab.kubectl(f"""patch certificate web --type=merge -p '{{"spec": {{{change}}}}}'""", echo=False)
+    lab.run("10s")
+    assert (certificate(lab) != certificate(issued)) == is_new
