@@ -201,3 +201,20 @@ def test_a_database_holds_the_ten_thousand_rows_of_a_lesson_on_snapshots():
     assert said[1:] == ["INSERT 0 10000\n", "10000\n"]
     lab.kubectl("exec db -- psql -U postgres -c \"insert into t (data) values ('last')\"", echo=False)
     assert "\n10001\tlast\t" in lab.kubectl("exec db -- pg_dump -U postgres", echo=False).stdout
+
+
+@pytest.mark.parametrize("replicas", [0, 1])
+def test_a_redis_cluster_does_not_hide_a_master_that_is_down(replicas):
+    count = 3 + 3 * replicas
+    lab = group("kv", "redis:7.0", "exec redis-server --cluster-enabled yes --protected-mode no", count)
+    lab.run("60s")
+    # The last Pod comes first, so that it is a master and scaling down removes it.
+    places = " ".join(f"{lab.get('pod', f'kv-{at}').status.podIP}:6379" for at in reversed(range(count)))
+    said(lab, f"exec kv-0 -- redis-cli --cluster create {places} --cluster-replicas {replicas} --cluster-yes")
+    assert said(lab, "exec kv-0 -- redis-cli -c set b 1") == "OK\n"
+    lab.kubectl(f"scale statefulset kv --replicas={count - 1}", echo=False)
+    lab.run("60s")
+    expected = "failover of a Redis cluster is not simulated" if replicas else "CLUSTERDOWN The cluster is down"
+    assert expected in said(lab, "exec kv-0 -- redis-cli -c get b")
+    assert (expected in said(lab, "exec kv-0 -- redis-cli cluster nodes")) == bool(replicas)
+    assert f"cluster_state:{'ok' if replicas else 'fail'}" in said(lab, "exec kv-0 -- redis-cli cluster info")

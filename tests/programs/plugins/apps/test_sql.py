@@ -234,3 +234,62 @@ def test_users_see_the_databases_in_which_they_may_do_something(order, code, sai
     box = maria(MYSQL_ROOT_PASSWORD="r", MYSQL_DATABASE="shop", MYSQL_USER="ann", MYSQL_PASSWORD="p")
     found = box.run(mysql, "mysql", "-uann", "-pp", *order)
     assert found[0] == code and said in found[1]
+
+
+def ask(box, text):
+    return box.run(psql, "psql", "-U", "postgres", "-qAt", "-c", text)
+
+
+# The order of `sort` with glibc 2.36 in en_US.UTF-8.
+EN_US = [
+    "1",
+    "10",
+    "1-1",
+    "11",
+    "2",
+    "_a",
+    "a",
+    "A",
+    "a1",
+    "a b",
+    "a.b",
+    "ab",
+    "aB",
+    "Ab",
+    "a-c",
+    "b",
+    "B",
+    "e",
+    "é",
+    "f",
+]
+
+
+@pytest.mark.parametrize("order", ["n", "1", "n || ''"])
+def test_postgres_sorts_text_by_its_locale(order):
+    box = postgres()
+    ask(box, "create table t (n text); insert into t values " + ", ".join(f"('{each}')" for each in sorted(EN_US)))
+    assert ask(box, f"select n from t order by {order}")[1].splitlines() == EN_US
+    assert ask(box, "select min(n), max(n), count(*) from t where n > 'a' and n < 'e'")[1] == "A|B|10\n"
+
+
+def test_postgres_on_alpine_sorts_text_by_code_point():
+    box = postgres()
+    box.served = Program(ports=(5432,), server=Postgres("15.18", image="postgres:15-alpine"))
+    assert ask(box, "select 'a' < 'B'")[1] == "f\n"
+
+
+@pytest.mark.parametrize("name", ["total", "report"])
+def test_an_outdated_materialized_view_is_refused_until_it_is_refreshed(name):
+    box = postgres()
+    ask(box, "create table t (n int); create materialized view total as select count(*) as n from t")
+    ask(box, "create view report as select n from total")
+    assert ask(box, f"select * from {name}") == (0, "0\n")
+    ask(box, "insert into t values (1)")
+    code, output = ask(box, f"select * from {name}")
+    assert code == 1 and "k8slab: " in output and "REFRESH MATERIALIZED VIEW total" in output
+    assert ask(box, "select count(*) as total from t") == (0, "1\n")
+    ask(box, "refresh materialized view total")
+    assert ask(box, f"select * from {name}") == (0, "1\n")
+    ask(box, "drop materialized view total cascade; create view total as select count(*) from t")
+    assert ask(box, "insert into t values (2); select * from total") == (0, "2\n")

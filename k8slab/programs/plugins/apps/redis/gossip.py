@@ -7,11 +7,15 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim.clock import MILLISECOND
+from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.plugins.apps.redis.slots import Node, written
+from k8slab.programs.plugins.apps.redis.values import Failure
 from k8slab.programs.runtime.admin_protocol import addresses, neighbours
 
 if TYPE_CHECKING:
     from k8slab.programs.plugins.apps.redis.server import Conversation
+
+NO_FAILOVER = "ERR k8slab: the master {} is down, and the failover of a Redis cluster is not simulated"
 
 
 def _moved(talk: Conversation, hosts: dict[str, str]) -> bool:
@@ -51,3 +55,22 @@ def locate(talk: Conversation, *nodes: Node) -> None:
     ):
         others = [host for host in neighbours(talk.site) if host not in addresses(talk.site)]
         _moved(talk, {_node_id_at(talk, host, talk.settings["port"]): host for host in others})
+
+
+def check_master(talk: Conversation, master: Node) -> None:
+    """Raise Failure if another master is down, because a real cluster would then not send a client to it."""
+    if not is_down(talk, master):
+        return
+    if has_replica(talk, master):
+        raise Failure(not_simulated(NO_FAILOVER.format(master.address)))
+    raise Failure("CLUSTERDOWN The cluster is down")
+
+
+def is_down(talk: Conversation, master: Node) -> bool:
+    """Return whether another master does not answer. A request from a server gets no such check."""
+    return master.id != talk.id and not talk.request.hops and not talk.reaches(*master.address.rpartition(":")[::2])
+
+
+def has_replica(talk: Conversation, master: Node) -> bool:
+    """Return whether a master has a replica, which a real cluster would promote."""
+    return any(node.master == master.id for node in talk.nodes)

@@ -201,8 +201,9 @@ class Conversation(Administration, Persistence):
                 raise Failure("CLUSTERDOWN Hash slot not served")
             if holder.id != self.id:
                 gossip.locate(self, holder)
-                address = next(node.address for node in self.nodes if node.id == holder.id)
-                raise Failure(f"MOVED {slot} {address}")
+                holder = next(node for node in self.nodes if node.id == holder.id)
+                gossip.check_master(self, holder)
+                raise Failure(f"MOVED {slot} {holder.address}")
 
     @staticmethod
     def _called(name: str, action: Any, args: list[str]) -> Reply:
@@ -407,6 +408,8 @@ class Conversation(Administration, Persistence):
             return OK
         if what in ("nodes", "slots"):
             gossip.locate(self, *self.nodes)
+            for master in (node for node in self.nodes if node.width and gossip.has_replica(self, node)):
+                gossip.check_master(self, master)
         if what == "keyslot" and more:
             return slot_of(more[0])
         # This internal subcommand replaces MIGRATE: it imports keys, or exports those that other nodes now own.
@@ -419,13 +422,20 @@ class Conversation(Administration, Persistence):
         lone = f"{self.id} :{port}@{int(port) + BUS} myself,master - 0 0 0 connected\n"
         now = self.site.wall // MILLISECOND
         found: dict[str, Any] = {
-            "info": lambda: Status(about(self.nodes, self.id)), "myid": lambda: self.id,
+            "info": lambda: Status(about(self.nodes, self.id, self._failed_slots())), "myid": lambda: self.id,
             "nodes": lambda: Status(written(self.nodes, self.id, now) if self.nodes else lone),
             "slots": lambda: ranges(self.nodes),
         }  # fmt: skip
         if what not in found:
             raise Failure(f"ERR unknown subcommand or wrong number of arguments for '{what}'. Try CLUSTER HELP.")
         return found[what]()
+
+    def _failed_slots(self) -> int:
+        """Return the number of slots whose master is down and has no replica."""
+        alone = [node for node in self.nodes if node.width and not gossip.has_replica(self, node)]
+        gossip.locate(self, *alone)
+        ids = {node.id for node in alone}
+        return sum(node.width for node in self.nodes if node.id in ids and gossip.is_down(self, node))
 
     def _handed(self, text: str) -> Reply:
         """Import keys, or export the keys whose slots this server no longer owns."""

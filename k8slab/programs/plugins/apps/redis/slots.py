@@ -106,13 +106,13 @@ def read(text: str) -> list[Node]:
     return found
 
 
-def about(nodes: list[Node], own: str) -> str:
-    """Return the reply to `CLUSTER INFO`."""
+def about(nodes: list[Node], own: str, failed: int) -> str:
+    """Return the reply to `CLUSTER INFO`. `failed` is the number of slots that no server answers for."""
     masters, epoch = [node for node in nodes if node.width], [node.id for node in nodes].index(own) + 1 if nodes else 0
     count = sum(node.width for node in masters)
     values = {
-        "cluster_state": "ok" if count == SLOTS else "fail", "cluster_slots_assigned": count,
-        "cluster_slots_ok": count, "cluster_slots_pfail": 0, "cluster_slots_fail": 0,
+        "cluster_state": "ok" if count - failed == SLOTS else "fail", "cluster_slots_assigned": count,
+        "cluster_slots_ok": count - failed, "cluster_slots_pfail": 0, "cluster_slots_fail": failed,
         "cluster_known_nodes": len(nodes) or 1, "cluster_size": len(masters), "cluster_current_epoch": len(nodes),
         "cluster_my_epoch": epoch, "cluster_stats_messages_sent": 40 * len(nodes),
         "cluster_stats_messages_received": 40 * len(nodes), "total_cluster_links_buffer_limit_exceeded": 0,

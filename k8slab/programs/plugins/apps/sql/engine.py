@@ -18,6 +18,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.programs.plugins.apps.common.sqlite_guard import GuardedConnection
+from k8slab.programs.plugins.apps.sql import collation
 from k8slab.programs.plugins.apps.sql.alter_table import ALTER, RULE, Absent, altered
 from k8slab.programs.plugins.apps.sql.columns import Kind, of_column
 from k8slab.programs.plugins.apps.sql.statements import parts, pieces, placed
@@ -164,7 +165,10 @@ class Engine:
         self.cache: dict[Any, Any] = {}
         """The cached table metadata, which is cleared when a statement changes a table."""
         self.own, self.turns = False, 0
+        self.has_locale = False
+        """Whether text sorts as in en_US.utf8, instead of by code point."""
         self.link = GuardedConnection()
+        self.link.create_collation(collation.NAME, collation.compare)
         try:
             self._attach(kept)
         except (sqlite3.Error, UnicodeError) as error:

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import NamedTuple
 
+from k8slab.programs.plugins.apps.sql import collation
 from k8slab.programs.plugins.apps.sql.columns import NUMBERS, TIMES, Item, Kind, called, combined, of_column
 from k8slab.programs.plugins.apps.sql.engine import Engine, Rejected, Result, unsimulated
 from k8slab.programs.plugins.apps.sql.statements import masked, quoted, unmasked
@@ -152,6 +153,7 @@ class Query:
         if kind.name in ("enum", "interval") and self.words[term.start].isdecimal():
             raise unsimulated(f"ORDER BY the position of an {kind.name}")
         self._sortable(term, kind)
+        self._collate(term, kind)
         self._skip("asc", "desc")
         if not self.mysql and self.words[self.at] in (",", ")", "", "rows", "range", "groups", *CLAUSES):
             self.out[self.at - 1] += " nulls first" if self.words[self.at - 1] == "desc" else " nulls last"
@@ -163,6 +165,13 @@ class Query:
             self._wrap(term, f"instr({quoted('|' + '|'.join(kind.labels) + '|')}, '|' || ", " || '|')")
         elif kind.name == "interval":
             self._wrap(term, "date_part('epoch', ", ")")
+
+    def _collate(self, term: Term, kind: Kind) -> None:
+        """Order text by the database's locale. The names in catalogs have the collation C."""
+        if not self.engine.has_locale or kind.name not in ("text", "") or "collate" in self.words:
+            return
+        if not any(word.startswith(("pg_", "information_schema")) for word in self.words):
+            self._wrap(term, "((", f") collate {collation.NAME})")
 
     def _check(self, found: list[tuple[str, Term]], named: dict[str, Term]) -> None:
         """Reject a table name in the wrong case, an alias that is used too early, and an ungrouped column."""
@@ -286,6 +295,8 @@ class Query:
                 self._wrap(term, "cast_(", ", 'timestamp')")
             elif not self.mysql:
                 self._sortable(term, kind)
+        if sign in ("<", "<=", ">", ">=", "between") and kind.name in ("text", ""):
+            self._collate(left, kind)
         return Kind("boolean")
 
     def _as_text(self, *terms: Term) -> None:
@@ -399,6 +410,8 @@ class Query:
         elif AGGREGATES.fullmatch(name) and any(own == "order" for own, _ in inner):
             # Only some versions of SQLite accept this, and an answer must not depend on the version.
             raise unsimulated(f"ORDER BY in {name}()")
+        if name in ("min", "max") and terms:
+            self._collate(terms[0], first)
         self._as_text(*terms * (name in ("concat", "concat_ws")))
         if self.words[self.at + 1] == "(" and self._skip("filter"):
             self._primary()

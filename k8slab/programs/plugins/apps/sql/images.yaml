@@ -67,8 +67,11 @@ docker.io/library/mysql:
   simulates:
     variables: [MYSQL_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD_FILE, MYSQL_USER, MYSQL_USER_FILE, MYSQL_PASSWORD,
       MYSQL_PASSWORD_FILE, MYSQL_DATABASE, MYSQL_DATABASE_FILE, MYSQL_PWD, TMPDIR]
-    arguments: ["*", "!datadir", "!port", "!bind?address", "!init?file", "!defaults?*", "!skip?grant?tables",
-      "!skip?networking", "!ssl*", "!require?secure*", "!plugin*", "!wsrep*", "!innodb?buffer*", "!performance?schema*"]
+    arguments: ["binlog?format", "character?set?server", "collation?server", "default?authentication?plugin",
+      "disable?log?bin", "enforce?gtid?consistency", "gtid?mode", "ignore?db?dir", "log?basename", "log?bin",
+      "log?replica?updates", "log?slave?updates", "lower?case?table?names", "max?allowed?packet", "max?connections",
+      "mysql?native?password", "read?only", "relay?log", "server?id", "skip?log?bin", "skip?name?resolve", "sql?mode",
+      "super?read?only", user]
     files: [/docker-entrypoint-initdb.d/*.sql, /docker-entrypoint-initdb.d/*.sh, /etc/my.cnf, /etc/my.cnf.d/*.cnf,
       /etc/mysql/*.cnf, "*/.my.cnf"]
     shutdown: true
@@ -149,8 +152,11 @@ docker.io/library/mariadb:
       MYSQL_PASSWORD_FILE, MYSQL_DATABASE, MYSQL_DATABASE_FILE, MARIADB_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_FILE,
       MARIADB_USER, MARIADB_USER_FILE, MARIADB_PASSWORD, MARIADB_PASSWORD_FILE, MARIADB_DATABASE, MARIADB_DATABASE_FILE,
       MYSQL_PWD, TMPDIR]
-    arguments: ["*", "!datadir", "!port", "!bind?address", "!init?file", "!defaults?*", "!skip?grant?tables",
-      "!skip?networking", "!ssl*", "!require?secure*", "!plugin*", "!wsrep*", "!innodb?buffer*", "!performance?schema*"]
+    arguments: ["binlog?format", "character?set?server", "collation?server", "default?authentication?plugin",
+      "disable?log?bin", "enforce?gtid?consistency", "gtid?mode", "ignore?db?dir", "log?basename", "log?bin",
+      "log?replica?updates", "log?slave?updates", "lower?case?table?names", "max?allowed?packet", "max?connections",
+      "mysql?native?password", "read?only", "relay?log", "server?id", "skip?log?bin", "skip?name?resolve", "sql?mode",
+      "super?read?only", user]
     files: [/docker-entrypoint-initdb.d/*.sql, /docker-entrypoint-initdb.d/*.sh, /etc/my.cnf, /etc/my.cnf.d/*.cnf,
       /etc/mysql/*.cnf, "*/.my.cnf"]
     shutdown: true

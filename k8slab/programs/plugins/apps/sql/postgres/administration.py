@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.plugins.apps.sql import stored_routines
-from k8slab.programs.plugins.apps.sql.postgres import roles, routines, sequences
-from k8slab.programs.plugins.apps.sql.postgres.errors import pointed
+from k8slab.programs.plugins.apps.sql.engine import SqlError
+from k8slab.programs.plugins.apps.sql.postgres import materialized_views, roles, routines, sequences
+from k8slab.programs.plugins.apps.sql.postgres.errors import explained, pointed
 from k8slab.programs.plugins.apps.sql.postgres.parameters import measured, written
 from k8slab.programs.plugins.apps.sql.postgres.privileges import Privileges
 from k8slab.programs.plugins.apps.sql.postgres.server import LAYOUT, Refusal
@@ -314,6 +315,17 @@ def _type(talk: Talk, found: Found) -> Reply:
     return {"tag": f"{verb} {found[2]}".upper()}
 
 
+def _refresh(talk: Talk, found: Found) -> Reply:
+    engine = talk.engine()
+    try:
+        materialized_views.record(talk, engine, found[1])
+    except SqlError as error:
+        raise Refusal(explained(error, found[0], found[0], engine)) from None
+    finally:
+        engine.close()
+    return {"tag": "REFRESH MATERIALIZED VIEW"}
+
+
 def _ignored(talk: Talk, found: Found) -> Reply:
     """Accept an unsupported statement with a warning, so that init scripts continue."""
     reply = _accept_without_effect(talk, found)
@@ -376,6 +388,7 @@ OWN: tuple[tuple[str, Callable[[Talk, Found], Reply]], ...] = (
     (stored_routines.TRIGGER, routines.trigger),
     (stored_routines.ROUTINE, routines.create),
     (stored_routines.DROPPED, routines.drop),
+    (r"refresh\s+materialized\s+view\s+(?:concurrently\s+)?([\w.\"]+)(?:\s+with\s+data)?", _refresh),
     (r"call\s+([\w.\"]+)\s*\((.*)\)", routines.call),
     (r"(create|alter|drop)\s+(type|domain)\s+(?:if\s+exists\s+)?([\w.\"]+)(.*)", _type),
     (r"(create\s+(?:or\s+replace\s+)?(?:aggregate|cast|operator|policy|subscription|rule))\b.*", _ignored),
@@ -384,6 +397,6 @@ OWN: tuple[tuple[str, Callable[[Talk, Found], Reply]], ...] = (
     (r"(alter\s+(?:index|view|materialized\s+view|extension|schema))\b.*", _accept_without_effect),
     (r"(comment|reset|set|vacuum|analyze|reindex|cluster|checkpoint|discard\s+all|listen|notify|unlisten|lock\s+table|"
      r"savepoint|release|prepare|deallocate|security\s+label|"
-     r"refresh\s+materialized\s+view|call|load)\b.*", _accept_without_effect),
+     r"call|load)\b.*", _accept_without_effect),
 )  # fmt: skip
 """The pattern and the handler of each administrative statement."""

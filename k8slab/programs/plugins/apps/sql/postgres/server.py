@@ -22,6 +22,7 @@ from k8slab.programs.plugins.apps.sql.postgres import (
     catalogs,
     dump_statements,
     hba,
+    materialized_views,
     psql_listings,
     sequences,
     standby,
@@ -289,7 +290,9 @@ class Talk(Session):
                 return {"tag": _tag(text), "notice": notice}
             catalogs.add(self, engine, plain)
             strict = "source" in self.asked  # Only psql sends this.
+            materialized_views.check_current(self, engine, text)
             result = execute(engine, plain, lambda own: stored_routines.named(self, from_postgres(own)), strict, "")
+            materialized_views.after_statement(self, engine, text)
             if CHANGING.match(plain) or re.match(r"\s*with\b.*\b(insert|update|delete)\b", plain, re.I | re.DOTALL):
                 self.keep(engine)
             return self._reply(text, result, engine)
@@ -347,6 +350,7 @@ class Talk(Session):
         try:
             kept = {name: self.files.get(self.path(self.db, name), "") for name in names}
             engine = Engine(kept, self.site.wall, functions, budget=self.budget)
+            engine.has_locale = "alpine" not in self.server.image  # musl sorts by code point in every locale.
             define(engine)
             stored_routines.attach(self, engine)
             return engine
