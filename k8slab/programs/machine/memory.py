@@ -42,6 +42,14 @@ def fstab_swaps(files: Mapping[str, Any]) -> list[str]:
     return [path for path, options in rows if "noauto" not in options.split(",")]
 
 
+def fstab_notice(files: Mapping[str, Any]) -> str:
+    """Return a `k8slab:` line that names the file systems in /etc/fstab that a real node would mount, or ""."""
+    rows = [line.split() for line in str(files.get(FSTAB, "")).splitlines() if not line.lstrip().startswith("#")]
+    wanted = [row for row in rows if len(row) > 2 and row[2] != "swap" and "noauto" not in "".join(row[3:4]).split(",")]
+    places = ", ".join(row[1] for row in wanted if row[1] != "/")
+    return places and f"k8slab: mounting the entries of {FSTAB} is not simulated, so these are not mounted: {places}"
+
+
 def swap_table(sizes: Mapping[str, int]) -> str:
     """Return the text of /proc/swaps for sizes in KiB by path."""
     return HEAD + "".join(f"{path:<40}file\t\t{size}\t\t0\t\t-2\n" for path, size in sizes.items())

@@ -72,7 +72,7 @@ def test_a_cell_finds_a_file_of_the_node(lab, flag):
         ("kubectl get pods -Aw -oname | cat & sleep 1", "k8slab: this shows the current state"),
         ("kubeadm version -oshort", "v1."),
         ("kubeadm version -v5 -ojson", '"clientVersion"'),
-        ("trivy image -qfjson nginx", '"ArtifactName": "nginx"'),
+        ("trivy image -qfcyclonedx nginx", "CycloneDX"),
         ("kube-bench run -smaster -c1.1.1", "1 checks PASS"),
         ("kind create cluster -ndemo", "the context kind-demo "),
         ("minikube --profile=a -pb ssh -pc -- echo -n inside", "inside"),

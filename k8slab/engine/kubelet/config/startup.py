@@ -121,6 +121,8 @@ def begin(disk: Disk, has_runtime: bool, log: Callable[[str], None]) -> str | No
     _check_machine(files, found)
     for line in _unsimulated(disk, given, read(files[path])):
         log(line)
+    if unmounted := memory.fstab_notice(files):
+        log(unmounted)
     disk[STARTED] = " ".join([program, *words])
     if not own and path == PATH and files[PATH] == disk.original(PATH) and disk.written(PATH) is None:
         return None

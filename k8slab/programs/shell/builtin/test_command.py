@@ -151,6 +151,10 @@ def check(shell: Calls, operator: str, value: str) -> bool:
     if not path:
         return False
     files, who = shell.files, shell.identity
+    if who.uid:
+        target = files.entry(path) if operator in ("-L", "-h") else files.real(path)
+        if not files.reaches(target, who.uid, (who.gid, *who.groups)):
+            return False
     there, folder = path in files, files.is_directory(path)
     if operator in ("-L", "-h"):
         return files.stat(path).is_link

@@ -137,7 +137,13 @@ def test_trivy_says_that_nothing_is_known(lab):
     assert "no vulnerability database" in seen.stderr
     assert seen.exit_code == 0
     assert sh(lab, "trivy image ngnix").exit_code == 1
-    assert json.loads(sh(lab, "trivy image -q -f json nginx").stdout)["Results"] == []
+    assert [each.effect for each in seen.not_simulated] == ["placeholder"]
+
+
+@pytest.mark.parametrize("options", ["--exit-code 1", "-q -f json", "--format sarif"])
+def test_trivy_gives_no_result_that_reads_as_clean(lab, options):
+    seen = sh(lab, f"trivy image {options} nginx")
+    assert (seen.exit_code, seen.stdout, [each.effect for each in seen.not_simulated]) == (1, "", ["refused"])
 
 
 def test_installed_packages_are_listed_with_their_versions(lab):

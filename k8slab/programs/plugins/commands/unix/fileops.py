@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.plugins.commands.unix.date import compact_date, read_date
 from k8slab.programs.plugins.commands.unix.stat_command import permissions
 from k8slab.programs.plugins.commands.unix.stress import take
@@ -15,7 +16,7 @@ from k8slab.programs.runtime.file_modes import changed_mode
 from k8slab.programs.runtime.filesystem import LINK, Attributes
 from k8slab.programs.runtime.identity import CHOWN
 from k8slab.programs.runtime.mounts import mount_of
-from k8slab.programs.runtime.options import Options, accept_only, is_musl, parse, usage
+from k8slab.programs.runtime.options import Options, accept_only, is_musl, parse, refuse, usage
 from k8slab.programs.runtime.outcome import Refused
 from k8slab.programs.runtime.users import group_names, groups, user_names, users
 
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from k8slab.programs.runtime.context import Context, JobContext
 
 Argv = list[str]
+HARD_LINK = "k8slab: hard links are not simulated: {} is a copy, and does not share later changes. Use `ln -s` for that"
 MISSING = "No such file or directory"
 _COPY = {
     "recursive": "r",
@@ -110,6 +112,10 @@ def _remove(shell: JobContext, options: Options, given: str) -> int:
     if not files.exists(path) and not link:
         if "f" not in options:
             shell.complain(f"rm: {verb} '{given}': {MISSING}")
+        return int("f" not in options)
+    if given.endswith("/") and not files.is_directory(path):
+        if "f" not in options:
+            shell.complain(f"rm: {verb} '{given}': Not a directory")
         return int("f" not in options)
     if path == "/":
         shell.complain(
@@ -249,6 +255,8 @@ def copy(shell: JobContext, argv: Argv) -> int:
     if len(words) < 2:
         missing = f"missing destination file operand after '{words[0]}'" if words else "missing file operand"
         return usage(shell, name, missing, "[-f] SOURCE DEST")
+    if "s" in options and name == "cp":
+        return refuse(shell, "k8slab: `cp -s` is not simulated. Use `ln -s`")
     target = shell.path(words[-1])
     folder = shell.files.is_directory(target) and "T" not in options
     if len(words) > 2 and not folder:
@@ -344,6 +352,8 @@ def _copy(shell: JobContext, options: Options, name: str, given: str, path: str,
     for copy, attributes in wanted:  # A directory gets its mode last, because the mode may forbid writing.
         if attributes is not None:
             shell.describe(files.real(copy), attributes)
+    if "l" in options and not moves:
+        shell.complain(not_simulated(HARD_LINK.format(shown), "placeholder"))
     if unreadable:
         return 1
     if moves:
@@ -427,7 +437,12 @@ def _link(shell: JobContext, options: Options, given: str, shown: str) -> int:
         if shell.path(given) not in shell.files:
             shell.complain(f"ln: {'failed to access ' if shell.gnu else ''}'{given}': {MISSING}")
             return 1
+        if not shell.readable(shell.path(given)):
+            said = f"failed to create hard link '{shown}' => '{given}'" if shell.gnu else shown
+            shell.complain(f"ln: {said}: Operation not permitted")
+            return 1
         shell.store(target, shell.files[shell.path(given)])
+        shell.complain(not_simulated(HARD_LINK.format(shown), "placeholder"))
         return 0
     _make_way(shell, target)
     if "r" in options:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.programs.plugins.commands.unix.date import read_date
-from k8slab.programs.plugins.commands.unix.stat_command import inode, permissions, size_of
+from k8slab.programs.plugins.commands.unix.stat_command import inode, permissions, size_of, stat_error
 from k8slab.programs.runtime import atomic_writer
 from k8slab.programs.runtime.date_format import strftime
 from k8slab.programs.runtime.escapes import unescape
@@ -277,7 +277,10 @@ class _Search:
         linked = files.stat(path).is_link or bool(self._volume_link_target(name))
         if linked and self.follows and not f"{path}/".startswith(f"{files.real(path)}/") and depth < MAX_DEPTH:
             path, linked = files.real(path), False
-        if files.is_directory(path) and not linked and depth < self.most and not self.pruned:
+        descends = files.is_directory(path) and not linked and depth < self.most and not self.pruned
+        if descends and not self.shell.readable(path):
+            self.fail(name, "Permission denied")
+        elif descends:
             for each in files.names(path):
                 self.walk(f"{path.rstrip('/')}/{each}", f"{name.rstrip('/')}/{each}", test, depth + 1)
             made = atomic_writer.directory(self.shell.mounts, self.shell.spelt(name).rstrip("/"), self.shell.wall)
@@ -286,6 +289,11 @@ class _Search:
         self.pruned = False
         if self.deep:
             self._ask(path, name, test, depth)
+
+    def fail(self, name: str, reason: str) -> None:
+        """Report a path that cannot be searched. The search continues, and exits with 1."""
+        self.shell.complain(f"find: '{name}': {reason}" if self.shell.gnu else f"find: {name}: {reason}")
+        self.failed = True
 
     def _volume_link_target(self, name: str) -> str:
         """Return the target of a symbolic link that the kubelet created in a volume, or "" for other files."""
@@ -337,13 +345,8 @@ def find(shell: JobContext, argv: Argv) -> int:
         test = search.expression()
         for name in roots or ["."]:
             path = shell.path(name).rstrip("/") or "/"
-            if not shell.files.exists(path):
-                shell.complain(
-                    f"find: '{name}': No such file or directory"
-                    if shell.gnu
-                    else f"find: {name}: No such file or directory"
-                )
-                status = 1
+            if reason := stat_error(shell, path):
+                search.fail(name, reason)
                 continue
             search.root = name
             search.walk(shell.files.real(path) if links == "-H" or name[-1:] == "/" else path, name, test, 0)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 from typing import TYPE_CHECKING
 
-from k8slab.programs.plugins.commands.unix.stat_command import human, inode, permissions, size_of, stamp
+from k8slab.programs.plugins.commands.unix.stat_command import human, inode, permissions, size_of, stamp, stat_error
 from k8slab.programs.runtime import atomic_writer
 from k8slab.programs.runtime.appended_files import HOLE
 from k8slab.programs.runtime.date_format import strftime
@@ -286,6 +286,7 @@ def disk_usage(shell: Context, argv: Argv) -> int:
         shell.write(f"{human(amount, shell.gnu) if 'h' in options else -(-amount // unit)}\t{name}\n")
 
     def walk(path: str, name: str, depth: int) -> int:
+        nonlocal status
         amount = size_of(shell, path) if "b" in options else -(-size_of(shell, path) // 4096) * 4096
         if "b" not in options and files.stat(path).size and files[path] == HOLE:
             amount = 0
@@ -293,7 +294,11 @@ def disk_usage(shell: Context, argv: Argv) -> int:
             amount = 0 if counted and depth else amount
             counted.add(path)
         folder = files.is_directory(path) and not files.stat(path).is_link
-        if folder and not path.startswith(("/proc", "/sys")):
+        if folder and not shell.readable(path):
+            said = "cannot read directory" if shell.gnu else "can't open"
+            shell.complain(f"du: {said} '{name}': Permission denied")
+            status = 1
+        elif folder and not path.startswith(("/proc", "/sys")):
             amount += sum(
                 walk(f"{path.rstrip('/')}/{each}", f"{name.rstrip('/')}/{each}", depth + 1)
                 for each in files.names(path)
@@ -304,12 +309,8 @@ def disk_usage(shell: Context, argv: Argv) -> int:
 
     for given in options.words or ["."]:
         path = shell.path(given).rstrip("/") or "/"
-        if not files.exists(path):
-            shell.complain(
-                f"du: cannot access '{given}': No such file or directory"
-                if shell.gnu
-                else f"du: {given}: No such file or directory"
-            )
+        if reason := stat_error(shell, path):
+            shell.complain(f"du: cannot access '{given}': {reason}" if shell.gnu else f"du: {given}: {reason}")
             status = 1
         else:
             total += walk(path, given, 0)

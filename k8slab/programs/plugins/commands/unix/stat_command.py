@@ -30,6 +30,14 @@ _TYPES = {"p": FIFO, "l": 0o120000, "d": 0o040000, "c": 0o020000, "b": 0o060000,
 _LETTERS = {FIFO: "p", 0o140000: "s", 0o020000: "c", 0o060000: "b"}
 
 
+def stat_error(shell: Context, path: str) -> str:
+    """Return why the user cannot get a path's attributes, or "". A symbolic link is not followed."""
+    files, who = shell.files, shell.identity
+    if who.uid and not files.reaches(files.entry(path), who.uid, (who.gid, *who.groups)):
+        return "Permission denied"
+    return "" if files.exists(path) or files.stat(path).is_link else "No such file or directory"
+
+
 def size_of(shell: Context, path: str) -> int:
     """Return the size of a file in bytes. For a directory it is the size of the directory itself."""
     if shell.files.is_directory(path) and not shell.files.stat(path).is_link:
@@ -107,9 +115,9 @@ def stat(shell: JobContext, argv: Argv) -> int:
     for given in options.words:
         path = shell.path(given).rstrip("/") or "/"
         path = shell.files.real(path) if "L" in options else path
-        if not shell.files.exists(path) and not shell.files.stat(path).is_link:
+        if reason := stat_error(shell, path):
             said = f"cannot statx '{given}'" if shell.gnu else f"can't stat '{given}'"
-            shell.complain(f"stat: {said}: No such file or directory")
+            shell.complain(f"stat: {said}: {reason}")
             status = 1
             continue
         values = _values(shell, path, given, "L" not in options)

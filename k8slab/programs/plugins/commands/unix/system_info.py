@@ -6,11 +6,13 @@ import re
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim.clock import SECOND
+from k8slab.programs.machine.memory import fstab_notice
 from k8slab.programs.plugins.commands.unix.stat_command import human
+from k8slab.programs.runtime import node_queries
 from k8slab.programs.runtime.date_format import strftime
 from k8slab.programs.runtime.mounts import SHARED
 from k8slab.programs.runtime.network_interfaces import address_of
-from k8slab.programs.runtime.options import Options, accept_only, no_effect, parse, usage
+from k8slab.programs.runtime.options import Options, accept_only, no_effect, parse, refuse, usage
 from k8slab.programs.runtime.outcome import Refused
 from k8slab.programs.runtime.path_lookup import found_in_path
 from k8slab.programs.runtime.plugin import Argv
@@ -160,6 +162,10 @@ def disk_free(shell: JobContext, argv: Argv) -> int:
     options = parse(shell, argv, "hHkmTiaPt:x:B:", {"human-readable": "h", "print-type": "T"})
     memory, disk = (amount // 1024 for amount in shell.identity.machine[1:])
     taken = disk // TAKEN + shell.held_on_disk() // 1024
+    # Other Pods and the node's files fill the disk too. Only `kubectl exec`, whose output is raw, asks the node,
+    # because a container's script that asks in a loop cannot be fast-forwarded.
+    if getattr(shell, "raw", False) and (node := shell.ask(node_queries.Resources())):
+        taken = max(taken, (node["disk"] - node["room"]) // 1024)
     rows = [("overlay", "overlay", disk, taken, "/"), ("tmpfs", "tmpfs", 65_536, 0, "/dev")]
     for mount in shell.mounts:
         total, used = disk, taken
@@ -242,11 +248,15 @@ def mount(shell: Context, argv: Argv) -> int:
             return 32
         shell.change(MOUNTED, shell.files.get(MOUNTED, "") + f"{device} {path} {kind} rw,relatime 0 0\n")
         return 0
+    if "a" in options and shell.is_machine and (notice := fstab_notice(shell.files)):
+        return refuse(shell, notice)
+    if options.words and shell.is_machine and not shell.identity.uid:
+        return refuse(shell, "k8slab: mounting a file system on a node is not simulated")
     if options.words:
         said = "permission denied (are you root?)" if not shell.gnu else f"{options.words[-1]}: permission denied."
         shell.complain(f"mount: {said}")
         return 1 if not shell.gnu else 32
-    for line in mount_table(shell).splitlines():
+    for line in mount_table(shell).splitlines() if "a" not in options else ():
         device, place, kind, flags, *_ = line.split()
         if options.get("t", kind) == kind:
             shell.write(f"{device} on {place} type {kind} ({flags})\n")

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Literal
 from k8slab.base.sim.clock import SECOND
 from k8slab.programs.plugins.commands.unix.compressors import kind_of, packed, unpacked
 from k8slab.programs.plugins.commands.unix.fileops import set_attributes
+from k8slab.programs.plugins.commands.unix.stat_command import stat_error
 from k8slab.programs.runtime.date_format import strftime
 from k8slab.programs.runtime.filesystem import Attributes
 from k8slab.programs.runtime.globs import glob
@@ -157,18 +158,24 @@ def _pack(shell: Context, order: Order) -> int:
         for place, given in order.files:
             base = shell.path(place) if place else shell.cwd
             path = shell.path(given if given.startswith("/") else f"{base.rstrip('/')}/{given}").rstrip("/") or "/"
-            if not shell.files.exists(path) and not shell.files.stat(path).is_link:
-                reason = "Cannot stat: No such file or directory" if shell.gnu else "No such file or directory"
-                shell.complain(f"tar: {given}: {reason}")
+            if reason := stat_error(shell, path):
+                shell.complain(f"tar: {given}: {'Cannot stat: ' * shell.gnu}{reason}")
                 status = 2 if shell.gnu else 1
                 continue
             if given.startswith("/") and not rooted:
                 rooted = True
                 said = "Removing leading `/' from" if shell.gnu else "removing leading '/' from"
                 shell.complain(f"tar: {said} member names")
+            denied: tuple[str, ...] = ()
             for name in shell.files.walk(path):
                 inside = (given.rstrip("/") + name[len(path) :]).lstrip("/") or "."
-                if order.leaves_out(inside) or name == shell.path(order.target):
+                if order.leaves_out(inside) or name == shell.path(order.target) or name.startswith(denied):
+                    continue
+                if not (shell.files.stat(name).is_link or shell.readable(name)):
+                    shown = given.rstrip("/") + name[len(path) :]
+                    said = f"{shown}: Cannot open" if shell.gnu else f"can't open '{shown}'"
+                    shell.complain(f"tar: {said}: Permission denied")
+                    status, denied = 2 if shell.gnu else 1, (f"{name}/",)
                     continue
                 _add(shell, archive, name, inside, order.owners)
                 if "v" in order.flags:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from typing import TYPE_CHECKING
 
 from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.base.sim.timestamps import rfc3339
 from k8slab.programs.plugins.nodetools.security import sbom
 from k8slab.programs.runtime import pflag
+from k8slab.programs.runtime.options import refuse
 from k8slab.programs.runtime.packages import packages_of
 
 if TYPE_CHECKING:
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 Argv = list[str]
 TRIVY = "0.67.2"
-UNKNOWN = "k8slab has no vulnerability database: the image was not scanned and may have vulnerabilities"
+UNKNOWN = "k8slab: there is no vulnerability database: the image was not scanned and may have vulnerabilities"
 LEGEND = "Legend:\n- '-': Not scanned\n- '0': Clean (no security findings detected)\n"
 SWITCHES = frozenset(
     "--no-progress --ignore-unfixed --quiet -q --debug -d --insecure --list-all-pkgs --help -h --version".split()
@@ -33,7 +33,7 @@ def trivy(shell: Context, argv: Argv) -> int:
     if options.keys() & {"--help", "-h"} or not words:
         shell.write(
             "Usage:\n  trivy image [--severity LEVELS] [--output FILE]\n"
-            "    [--format table|json|cyclonedx|spdx|spdx-json] IMAGE\n  trivy sbom [--format table|json] FILE\n"
+            "    [--format table|cyclonedx|spdx|spdx-json] IMAGE\n  trivy sbom FILE\n"
         )
         return 0
     if words[:1] == ["sbom"] and len(words) == 2:
@@ -67,12 +67,11 @@ def _bill(shell: Context, name: str, options: dict[str, str]) -> int:
 
 
 def _report(shell: Context, image: str, system: str, options: dict[str, str]) -> int:
-    _log(shell, "WARN", UNKNOWN)
-    if (options.get("--format") or options.get("-f")) == "json":
-        about = {"SchemaVersion": 2, "ArtifactName": image, "ArtifactType": "container_image"}
-        report = json.dumps({**about, "Metadata": {"OS": {"Family": system}}, "Results": []}, indent=2) + "\n"
-    else:
-        report = f"\nReport Summary\n\n{_boxed(['Target', 'Type', 'Vulnerabilities'], [image, system, '-'])}{LEGEND}"
+    """Print a table that says "Not scanned". An exit code or another format would read as a clean result."""
+    if (options.get("--format") or options.get("-f") or "table") != "table" or options.get("--exit-code", "0") != "0":
+        return refuse(shell, f"{UNKNOWN}. Only the table without --exit-code is simulated")
+    shell.complain(not_simulated(UNKNOWN, "placeholder"))
+    report = f"\nReport Summary\n\n{_boxed(['Target', 'Type', 'Vulnerabilities'], [image, system, '-'])}{LEGEND}"
     return _put(shell, options, report)
 
 
