@@ -34,9 +34,10 @@ def provisioner(name: str) -> str:
 
 
 def directories(lab: Lab) -> list[str]:
-    """Return the directories that hostPath volumes need but the nodes lack."""
+    """Return the directories that hostPath volumes need but the nodes lack, and those of local volumes."""
+    local = [volume.spec.local.path.rstrip("/") for volume in lab.list("persistentvolumes") if volume.spec.local]
     said = (event.message or "" for event in lab.list("events") if event.reason == "FailedMount")
-    return list(dict.fromkeys(path for text in said for path in NO_DIRECTORY.findall(text)))
+    return list(dict.fromkeys([*(path for text in said for path in NO_DIRECTORY.findall(text)), *local]))
 
 
 def has_unscheduled_host_path(lab: Lab) -> bool:

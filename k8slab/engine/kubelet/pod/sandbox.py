@@ -15,6 +15,7 @@ from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.environment import ConfigError, Lookup
 from k8slab.engine.kubelet.pod.stages import ACTIVE, STARTING
 from k8slab.engine.kubelet.pod.starting import INIT_KILLED, is_too_small
+from k8slab.engine.kubelet.pod.sysctls import invalid_value
 from k8slab.engine.kubelet.processes.confinement import ConfinementError, handler
 from k8slab.engine.kubelet.volumes.mounts import Mounts
 from k8slab.engine.kubelet.volumes.setup import Files, MountError, pod_limit, set_up
@@ -109,6 +110,10 @@ class Sandbox:
         if is_too_small(pod_limit(worker.pod, "memory")):
             text = f"Failed to create pod sandbox: rpc error: code = Unknown desc = {INIT_KILLED}"
             self._refused(rules.SANDBOX_OUT_OF_MEMORY, text)
+            return
+        if invalid := invalid_value(worker.pod):
+            text = f"Failed to create pod sandbox: rpc error: code = Unknown desc = {invalid}"
+            self._refused(rules.NO_SANDBOX, text)
             return
         try:
             self.handler = handler(worker.pod, worker.kubelet.client, worker.kubelet.files, worker.kubelet.allocatable)

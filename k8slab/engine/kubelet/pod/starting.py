@@ -461,8 +461,9 @@ def _check_settings(worker: Worker, container: Container, image: Image, env: dic
     if is_too_small(container.limit("memory")):
         raise StartError(INIT_KILLED)
     paths = [mount_path(mount) for mount in spec.volumeMounts or ()]
-    # Only a mount at the root or inside another one can fail, and /var/run may be a link to /run.
-    if "" in paths or any(inner.startswith((f"{outer}/", f"/var{outer}/")) for outer in paths for inner in paths):
+    # Only a mount at the root, in /proc or inside another one can fail, and /var/run may be a link to /run.
+    is_nested = any(inner.startswith((f"{outer}/", f"/var{outer}/")) for outer in paths for inner in paths)
+    if "" in paths or is_nested or any(path.startswith("/proc") for path in paths):
         check_mount_points(worker, with_subpaths(spec, env), _links_run(container, image))
 
 

@@ -5,8 +5,10 @@ Follows pkg/kubelet/sysctl/allowlist.go.
 
 from __future__ import annotations
 
+import re
 from typing import TYPE_CHECKING
 
+from k8slab.engine.kubelet.pod.container import RUNC
 from k8slab.engine.kubelet.pod.etc_files import asked
 from k8slab.errors import quote
 from k8slab.kube.api import core_v1 as core
@@ -17,6 +19,8 @@ if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
 
 FOLDER = "/proc/sys/"
+_NUMBERS = re.compile(r"\s*(-?(0[xX][0-9a-fA-F]+|\d+)(\s+|$))+")
+_PORT_RANGES = re.compile(r"[\d\s,-]*")
 
 
 def refusal(pod: core.Pod, configuration: str | None) -> tuple[str, str] | None:
@@ -36,6 +40,16 @@ def refusal(pod: core.Pod, configuration: str | None) -> tuple[str, str] | None:
         if not any(name == each or (each[-1:] == "*" and name.startswith(each[:-1])) for each in allowed):
             return "SysctlForbidden", f"forbidden sysctl: {quote(name)} not allowlisted"
     return None
+
+
+def invalid_value(pod: core.Pod) -> str:
+    """Return runc's error for a safe sysctl whose value is not numeric, or "". Other sysctls may take text."""
+    safe = {name for _, name in SAFE}
+    for name, value in asked(pod).items():
+        form = _PORT_RANGES if name == "net.ipv4.ip_local_reserved_ports" else _NUMBERS
+        if name in safe and value and not form.fullmatch(value):
+            return f"{RUNC}write {FOLDER}{name.replace('.', '/')}: invalid argument"
+    return ""
 
 
 def setting(worker: Worker, path: str, text: str | None = None) -> str:

@@ -43,6 +43,8 @@ HANDING_OVER = frozenset(("docker-entrypoint.sh", "docker-php-entrypoint", "entr
 """Entrypoints that run the command which follows them."""
 IN_BIN = frozenset(("sh", "/bin/sh", "sleep", "/bin/sleep", "cat", "echo", "ls"))
 """Common busybox container commands, which are in /bin."""
+ETC_FILES = frozenset(("/etc/group", "/etc/hostname", "/etc/hosts", "/etc/passwd", "/etc/resolv.conf"))
+"""Files that are not among an image's declared files, because the lab generates them."""
 NOTHING = Program(ready_after=0, ports=(), memory="1Mi", cpu=0, runs_for="1ms", exit_code=255)
 """The program of a container whose command the kernel refuses to execute."""
 # i18n: engine
@@ -120,7 +122,7 @@ def make_process(
     files = mounted(spec, volumes)
     ports = tuple(port.containerPort for port in spec.ports or ())
     common: dict[str, Any] = {"env": env, "files": files, "declared": ports, "ask": ask, "clock": clock}
-    common.update(etc=etc, identity=joined(identity, packages))
+    common.update(etc=etc, identity=joined(identity, packages, pod))
     common.update(image=spec.image or "", argv=tuple(argv), stdin=bool(spec.stdin), tty=bool(spec.tty))
     common.update(cwd=spec.workingDir or image.workdir or "/", publish=publish)
     common["born"] = pod.metadata.resourceVersion or "" if pod is not None else ""
@@ -132,6 +134,7 @@ def make_process(
         raise StartError(f"{RUNC}error closing exec fds: open /proc/self/fd: operation not permitted")
     if not (image.program.stand_in or image.any_command):
         _check_mounts(common["mounts"], image, pod, spec)
+        _check_working_directory(common["cwd"], common["mounts"], image, files)
         _check_path(argv[0], env, common["mounts"], {**image.program.files, **files}, "busybox" in packages)
     if (message := termination_message.path_of(spec)) != termination_message.DEFAULT_PATH:
         files |= {message: "", message + MARK: str(Attributes(0o666))}
@@ -213,6 +216,14 @@ def _check_mounts(mounts: tuple[Mount, ...], image: Image, pod: core.Pod, spec: 
             raise not_a_directory(pod, asked)
 
 
+def _check_working_directory(path: str, mounts: tuple[Mount, ...], image: Image, mounted: Files) -> None:
+    """Raise StartError if the working directory is a file of a volume or of the image."""
+    path = posixpath.normpath(path)
+    in_image = (path in image.program.files or path in ETC_FILES) and not any(each.holds(path) for each in mounts)
+    if in_image or path in mounted:
+        raise StartError(f"{RUNC}mkdir {path}: not a directory")
+
+
 def _check_path(command: str, env: dict[str, str], mounts: tuple[Mount, ...], files: Files, busybox: bool) -> None:
     """Raise StartError if the command is a directory, is not on PATH, or is hidden by a volume."""
     if command in STANDARD:
@@ -242,9 +253,10 @@ def _simulates_nginx_startup(program: Program, identity: Identity, mounts: tuple
     return bool(helped or not (restricted or identity.uid or identity.capabilities & CHOWN))
 
 
-def joined(identity: Identity, packages: tuple[str, ...]) -> Identity:
-    """Add root's groups from the image's /etc/group to a root identity, as the runtime does."""
-    if identity.uid or not packages:
+def joined(identity: Identity, packages: tuple[str, ...], pod: core.Pod | None) -> Identity:
+    """Add root's groups from the image's /etc/group to a root identity, unless the Pod's policy is Strict."""
+    context = pod.spec.securityContext if pod is not None else None
+    if identity.uid or not packages or (context is not None and context.supplementalGroupsPolicy == "Strict"):
         return identity
     return identity._replace(groups=tuple(dict.fromkeys((*identity.groups, *root_groups(commands_of(packages))))))
 

@@ -13,6 +13,12 @@ if TYPE_CHECKING:
     from k8slab.engine.kubelet.interfaces import Worker
     from k8slab.kube.api import core_v1 as core
 
+REPLACEABLE = frozenset(
+    "cpuinfo diskstats meminfo stat swaps uptime loadavg slabinfo net/dev sys/kernel/ns_last_pid "
+    "sys/crypto/fips_enabled".split()
+)
+"""The files in /proc over which runc lets a container mount another file."""
+
 
 def check_mount_points(worker: Worker, spec: core.Container, links_run: bool) -> None:
     """Raise StartError if runc cannot create a mount point. `links_run` says whether /var/run is a link to /run."""
@@ -20,10 +26,22 @@ def check_mount_points(worker: Worker, spec: core.Container, links_run: bool) ->
         if not mount_path(mount):
             raise _mount_error(worker.pod, mount, "mountpoint is on the top of rootfs")
         target = mount_path(mount)
+        if is_within(target, "/proc"):
+            _check_proc_mount(worker.pod, mount, target)
         if links_run and target.startswith("/var/run/") and innermost(spec, target.rpartition("/")[0]) is None:
             target = target.removeprefix("/var")
         if (outer := innermost(spec, target.rpartition("/")[0])) is not None:
             _check_nested_mount(worker, spec, mount, outer, target)
+
+
+def _check_proc_mount(pod: core.Pod, mount: core.VolumeMount, target: str) -> None:
+    """Raise StartError for a mount at or inside /proc that runc does not allow (checkProcMount)."""
+    volumes = (pod.spec.volumes if pod.spec else None) or ()
+    source = next((each.hostPath.path or "" for each in volumes if each.name == mount.name and each.hostPath), "")
+    if target == "/proc" and not is_within(source, "/proc"):
+        raise _mount_error(pod, mount, '"/proc" cannot be mounted because it is not of type proc')
+    if target != "/proc" and target.removeprefix("/proc/") not in REPLACEABLE:
+        raise _mount_error(pod, mount, f'"{target}" cannot be mounted because it is inside /proc')
 
 
 def _check_nested_mount(

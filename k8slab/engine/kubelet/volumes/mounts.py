@@ -106,7 +106,7 @@ class Mounts:
         return changed
 
     def set_up(self, volumes: dict[str, Files]) -> None:
-        """Mount the volumes and load their files. Raises MountError if a hostPath's type does not match."""
+        """Mount the volumes and load their files. Raises MountError if a path on the node does not fit."""
         worker = self.worker
         self.drop()
         # A file comes last, because another of the Pod's volumes may create its directory.
@@ -313,8 +313,7 @@ class Mounts:
             path = core.Volume(name=volume.name, hostPath=spec.hostPath)
             return kubelet.directories, kubelet.host.mount(path, self._is_file, self._has_files)
         if spec.local is not None:
-            folder = self.bound[persistent.metadata.name] = HostPaths.clean(spec.local.path)
-            return kubelet.directories, folder
+            return kubelet.directories, self._local_path(persistent.metadata.name, spec.local.path)
         if spec.csi is not None:
             key = f"csi:{spec.csi.driver}^{spec.csi.volumeHandle}"
         else:
@@ -322,6 +321,16 @@ class Mounts:
         if room and _is_ext(spec):
             kubelet.storage.kept.setdefault(key, {"lost+found/": ""})  # The first mount formats the disk.
         return kubelet.storage, key
+
+    def _local_path(self, volume: str, given: str) -> str:
+        """Return the path of a local PersistentVolume. Raises MountError if the node does not have it."""
+        path = HostPaths.clean(given)
+        # The lab does not model a node's block devices, so it assumes that the volume's device exists.
+        if not (path in self.worker.kubelet.host.kinds or self._has_files(path) or path.startswith("/dev/")):
+            reason = f'path "{given}" does not exist'
+            raise MountError(f'MountVolume.NewMounter initialization failed for volume "{volume}" : {reason}')
+        self.bound[volume] = path
+        return path
 
     def _persistent(self, volume: core.Volume) -> core.PersistentVolume | None:
         pod, client = self.worker.pod, self.worker.kubelet.client

@@ -164,8 +164,11 @@ def _addresses(inventory: Inventory) -> None:
 
 
 def _host_paths(inventory: Inventory) -> dict[str, str]:
-    """Return the host paths to create on every node: the defaults, and running Pods' hostPath volumes."""
+    """Return the host paths to create on every node: the defaults, running Pods' hostPaths, and local volumes."""
     paths = HostPaths().kinds
+    for persistent in inventory.of("PersistentVolume"):
+        if persistent.spec and persistent.spec.local and persistent.spec.local.path:
+            paths[HostPaths.clean(persistent.spec.local.path)] = "directory"
     for pod in inventory.of("Pod"):
         for volume in pod.spec.volumes or () if pod.status and pod.status.phase == "Running" else ():
             if volume.hostPath and volume.hostPath.type in WORDS:
