@@ -296,7 +296,7 @@ class Case:
         return lab
 
     def apply(self, lab: Lab, name: str = "manifest") -> None:
-        """Apply the learner's manifest to a lab.
+        """Apply the learner's manifest to a lab, and create the directories of its local PersistentVolumes.
 
         Args:
             lab: The lab.
@@ -305,9 +305,13 @@ class Case:
         Raises:
             K8sLabError: The manifest is missing or was rejected. This fails the check, with a hint if there is one.
         """
+        from k8slab.notebook.demo.storage import create_directory, local_directories
         from k8slab.notebook.lab.naming import CommandError
 
         manifest = self.manifest(name)
+        # Even a read assigns revisions, so the lab is asked only if the manifest may have a local volume.
+        has_volumes = "PersistentVolume" in manifest and "local" in manifest
+        before = local_directories(lab) if has_volumes else []
         try:
             lab.apply(manifest, echo=False)
         except CommandError as error:
@@ -316,6 +320,10 @@ class Case:
                 raise
             problem = plain_rejection(str(error))
             raise Failed(f"the cluster rejected your manifest: {problem}", hint) from None
+        # A manifest cannot contain the `mkdir` that the learner ran for a local volume.
+        for path in local_directories(lab) if has_volumes else ():
+            if path not in before:
+                create_directory(lab, path)
 
     def settle(self, lab: Lab) -> None:
         """Advance lab time until nothing has changed for 20 seconds, but for at most 90 seconds."""

@@ -35,9 +35,22 @@ def provisioner(name: str) -> str:
 
 def directories(lab: Lab) -> list[str]:
     """Return the directories that hostPath volumes need but the nodes lack, and those of local volumes."""
-    local = [volume.spec.local.path.rstrip("/") for volume in lab.list("persistentvolumes") if volume.spec.local]
     said = (event.message or "" for event in lab.list("events") if event.reason == "FailedMount")
-    return list(dict.fromkeys([*(path for text in said for path in NO_DIRECTORY.findall(text)), *local]))
+    return list(
+        dict.fromkeys([*(path for text in said for path in NO_DIRECTORY.findall(text)), *local_directories(lab)])
+    )
+
+
+def local_directories(lab: Lab) -> list[str]:
+    """Return the directories of local PersistentVolumes, which an administrator creates by hand."""
+    paths = [volume.spec.local.path for volume in lab.list("persistentvolumes") if volume.spec.local]
+    return [path.rstrip("/") for path in paths if not path.startswith("/dev/")]
+
+
+def create_directory(lab: Lab, path: str) -> None:
+    """Create a directory on every node."""
+    for node in lab.cluster.kubelets:
+        lab.cluster.faults.write_file(node, f"{path}/", "")
 
 
 def has_unscheduled_host_path(lab: Lab) -> bool:

@@ -241,8 +241,7 @@ def provide_storage(story: Story) -> None:
         lab.run(SETTLED)
     for path in storage.directories(lab):
         story.notice(f"Created on the nodes, because a volume needs it: {path}")
-        for node in lab.cluster.kubelets:
-            lab.cluster.faults.write_file(node, f"{path}/", "")
+        storage.create_directory(lab, path)
 
 
 def _tell_unsimulated(story: Story) -> None:

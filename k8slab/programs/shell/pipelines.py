@@ -15,6 +15,7 @@ from k8slab.programs.runtime.filesystem import FIFO
 from k8slab.programs.runtime.jobs import written
 from k8slab.programs.runtime.outcome import FOREVER, KILLED, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
 from k8slab.programs.runtime.signals import NAMES, OWN
+from k8slab.programs.shell import hard_links
 from k8slab.programs.shell.endless import endless, spins
 from k8slab.programs.shell.redirections import PIPE_BYTES, Redirections
 from k8slab.programs.shell.syntax import Node, script
@@ -345,6 +346,8 @@ class Pipelines(Redirections):
 
     def change(self, path: str, text: str | None) -> None:
         """Change a file, and notify the background jobs that follow it or wait to read it."""
+        if dict.__contains__(self.files, hard_links.TABLE) and path != hard_links.TABLE:
+            self._end_hard_links(path, text)
         before = self.files.get(path, "") if self.followers else ""
         super().change(path, text)
         for pid, followed, target in self.followers:
@@ -356,6 +359,14 @@ class Pipelines(Redirections):
                 with suppress(Blocked):
                     self._feed(node, outputs, "")
                     job.end = self.now
+
+    def _end_hard_links(self, path: str, text: str | None) -> None:
+        """Forget the hard links of a file that changes, and say so if its other names now have outdated contents."""
+        others, table = hard_links.unlinked(self.files, path)
+        if others and text != self.files.get(path):
+            super().change(hard_links.TABLE, table)
+            if text is not None:
+                self.report(not_simulated(hard_links.NOTICE.format(path, ", ".join(others)), "ignored"))
 
     def content(self, path: str) -> str:
         """Return a file's text. A job that blocks here on a named pipe is run again after a write."""

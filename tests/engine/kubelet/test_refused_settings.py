@@ -3,6 +3,7 @@
 import pytest
 
 from k8slab import Lab
+from k8slab.course.checks.check import Case
 
 LOCAL = """
 apiVersion: v1
@@ -88,3 +89,10 @@ def test_strict_supplemental_groups_leave_out_those_of_root():
     lab.kubectl(f"run ids --image=alpine --restart=Never --overrides='{spec}' -- id -G", echo=False)
     lab.run("30s")
     assert lab.kubectl("logs ids", echo=False).stdout == "0 7\n"
+
+
+def test_a_check_creates_the_directory_of_a_learners_local_volume():
+    lab = Case({"manifest": LOCAL}).applied(workers=1)
+    lab.run("60s")
+    assert lab.get("pod/web").status.phase == "Running"
+    assert "FailedMount" not in {event.reason for event in lab.list("events")}

@@ -6,6 +6,8 @@ import pytest
 
 from k8slab import Lab
 from k8slab.base.pki import certificates
+from k8slab.base.sim.clock import SECOND
+from k8slab.programs.plugins.addons.certmanager.issuing import issue, renewal_time
 
 MANIFEST = """
 apiVersion: cert-manager.io/v1
@@ -33,13 +35,21 @@ def certificate(lab):
     return certificates.read(base64.b64decode(lab.get("secret/web").data["tls.crt"]).decode())
 
 
-def test_a_certificate_is_renewed_30_days_before_it_expires(issued):
+def test_a_certificate_is_due_30_days_before_it_expires(issued):
+    text = base64.b64decode(issued.get("secret/web").data["tls.crt"]).decode()
+    assert certificates.moment(certificate(issued).end).timestamp() - renewal_time(text) == 30 * 24 * 3600
+
+
+def test_a_certificate_is_renewed_when_it_is_due(issued):
     lab = issued.fork()
-    first = certificate(lab)
-    lab.run(f"{59 * 24}h")
-    assert certificate(lab) == first
-    lab.run("48h")
-    assert (certificates.moment(certificate(lab).end) - certificates.moment(first.end)).days == 59
+    # This one is valid for two hours, from an hour ago, so it is due in 20 minutes.
+    short = issue(lab.get("certificate/web").spec, "web", 1, lab.clock.unix_us // SECOND, 1 / 12, None).certificate
+    lab.client.patch("secrets", "web", {"stringData": {"tls.crt": short}}, "default")
+    lab.kubectl("label certificate web checked=yes", echo=False)
+    lab.run("19m")
+    assert certificate(lab) == certificates.read(short)
+    lab.run("2m")
+    assert (certificates.moment(certificate(lab).end) - certificates.moment(certificate(lab).start)).days == 90
 
 
 @pytest.mark.parametrize(

@@ -49,9 +49,16 @@ def test_rm_does_not_take_a_file_for_a_directory(lab):
     assert run(lab.fork(), "rm /tmp/o/; rm -rf /tmp/o/; cat /tmp/o").stdout == "open\n"
 
 
-@pytest.mark.parametrize(("command", "effect"), [("ln", "placeholder"), ("cp -l", "placeholder"), ("cp -s", "refused")])
-def test_a_link_that_is_not_simulated_says_so(lab, command, effect):
-    assert [each.effect for each in run(lab.fork(), f"{command} /tmp/o /tmp/new").not_simulated] == [effect]
+@pytest.mark.parametrize("command", ["ln", "link", "cp -l"])
+def test_a_write_says_that_a_hard_link_misses_it(lab, command):
+    lab = lab.fork()
+    assert run(lab, f"{command} /tmp/o /tmp/new; cat /tmp/new").text == "open\n"
+    assert run(lab.fork(), "rm /tmp/new; echo more >> /tmp/o").text == ""
+    assert "this change of /tmp/o does not reach /tmp/new" in run(lab, "echo more >> /tmp/o 2> /dev/null").stderr
+
+
+def test_cp_does_not_make_a_copy_instead_of_a_symbolic_link(lab):
+    assert [each.effect for each in run(lab.fork(), "cp -s /tmp/o /tmp/new").not_simulated] == ["refused"]
 
 
 def test_df_in_a_container_shows_what_fills_the_nodes_disk(lab):

@@ -7,7 +7,6 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from k8slab.base.sim.not_simulated import not_simulated
 from k8slab.programs.plugins.commands.unix.date import compact_date, read_date
 from k8slab.programs.plugins.commands.unix.stat_command import permissions
 from k8slab.programs.plugins.commands.unix.stress import take
@@ -19,12 +18,12 @@ from k8slab.programs.runtime.mounts import mount_of
 from k8slab.programs.runtime.options import Options, accept_only, is_musl, parse, refuse, usage
 from k8slab.programs.runtime.outcome import Refused
 from k8slab.programs.runtime.users import group_names, groups, user_names, users
+from k8slab.programs.shell import hard_links
 
 if TYPE_CHECKING:
     from k8slab.programs.runtime.context import Context, JobContext
 
 Argv = list[str]
-HARD_LINK = "k8slab: hard links are not simulated: {} is a copy, and does not share later changes. Use `ln -s` for that"
 MISSING = "No such file or directory"
 _COPY = {
     "recursive": "r",
@@ -353,7 +352,7 @@ def _copy(shell: JobContext, options: Options, name: str, given: str, path: str,
         if attributes is not None:
             shell.describe(files.real(copy), attributes)
     if "l" in options and not moves:
-        shell.complain(not_simulated(HARD_LINK.format(shown), "placeholder"))
+        _record_links(shell, [pair for pair in copies.items() if not files.is_directory(pair[0])])
     if unreadable:
         return 1
     if moves:
@@ -417,6 +416,11 @@ def link(shell: JobContext, argv: Argv) -> int:
     return max([_link(shell, options, given, shown) for given in sources])
 
 
+def _record_links(shell: JobContext, pairs: list[tuple[str, str]]) -> None:
+    real = [(shell.files.real(one), shell.files.real(other)) for one, other in pairs]
+    shell.change(hard_links.TABLE, hard_links.with_links(shell.files, real))
+
+
 def _link(shell: JobContext, options: Options, given: str, shown: str) -> int:
     target = shell.path(shown)
     itself = options.values.keys() & {"n", "T"} and shell.files.stat(target.rstrip("/")).is_link
@@ -442,7 +446,7 @@ def _link(shell: JobContext, options: Options, given: str, shown: str) -> int:
             shell.complain(f"ln: {said}: Operation not permitted")
             return 1
         shell.store(target, shell.files[shell.path(given)])
-        shell.complain(not_simulated(HARD_LINK.format(shown), "placeholder"))
+        _record_links(shell, [(shell.path(given), target)])
         return 0
     _make_way(shell, target)
     if "r" in options:
