@@ -12,8 +12,7 @@ from typing import Any
 from k8slab.engine.kubelet.interfaces import Worker
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.prober.probes import STARTUP
-from k8slab.engine.kubelet.prober.redirects import follow
-from k8slab.engine.kubelet.prober.run import request_of, url
+from k8slab.engine.kubelet.prober.run import follow, request_of, url
 from k8slab.programs.runtime.exchange import Answer, HTTPRequest
 from k8slab.programs.runtime.resolver import gateway_of
 

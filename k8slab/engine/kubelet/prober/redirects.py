@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import NamedTuple
 from urllib.parse import urljoin, urlsplit
 
@@ -14,47 +13,34 @@ MAX_REQUESTS = 10
 DEFAULT_PORTS = {"http": 80, "https": 443}
 
 
-class Fetched(NamedTuple):
-    """The last request of a probe or a hook, and its response.
-
-    Attributes:
-        error: the message of Go's HTTP client, or "" if it returns the response.
-        requests: the number of requests that were sent.
-    """
+class Redirect(NamedTuple):
+    """The next URL and request, or the error with which Go's HTTP client stops at that URL."""
 
     url: str
     request: HTTPRequest
-    answer: Answer
     error: str = ""
-    requests: int = 1
 
 
-def follow(url: str, request: HTTPRequest, send: Callable[[HTTPRequest], tuple[Answer, str]]) -> Fetched:
-    """Send a request, and follow redirects to the same host. `send` returns a response and any connection error."""
-    count = 0
-    while True:
-        count += 1
-        # Servers build their redirects from the Host header, so it must have the port.
-        authority = () if request.header("Host") else (("Host", url.split("/")[2].partition("?")[0]),)
-        last = Fetched(url, request, *send(request._replace(headers=(*authority, *request.headers))), count)
-        location = last.answer.header("Location")
-        if last.error or last.answer.status not in REDIRECTS or not location:
-            return last
-        try:
-            url = urljoin(url, location)
-            target = urlsplit(url)
-            port = target.port or DEFAULT_PORTS.get(target.scheme, 0)
-        except ValueError:
-            return last._replace(error=f"failed to parse Location header {quoted(location)}")
-        is_absolute = bool(urlsplit(location).scheme)
-        # urljoin gives the current host to a URL such as `http:///login`, but Go leaves the host empty.
-        if urlsplit(location if is_absolute else url).hostname != request.host.lower():
-            return last
-        if count >= MAX_REQUESTS:
-            return last._replace(url=location, error=f"stopped after {MAX_REQUESTS} redirects")
-        if target.scheme not in DEFAULT_PORTS:
-            return last._replace(url=url, error=f"unsupported protocol scheme {quoted(target.scheme)}")
-        # Go's client keeps a custom Host header only for a relative redirect.
-        headers = tuple(each for each in request.headers if not (is_absolute and each[0].lower() == "host"))
-        path = (target.path or "/") + (f"?{target.query}" if target.query else "")
-        request = request._replace(path=path, headers=headers, port=port, tls=target.scheme == "https")
+def redirect_of(url: str, request: HTTPRequest, answer: Answer, sent: int) -> Redirect | None:
+    """Return where a response leads after `sent` requests, or None if it is no redirect to the same host."""
+    location = answer.header("Location")
+    if answer.status not in REDIRECTS or not location:
+        return None
+    try:
+        next_url = urljoin(url, location)
+        target = urlsplit(next_url)
+        port = target.port or DEFAULT_PORTS.get(target.scheme, 0)
+    except ValueError:
+        return Redirect(url, request, f"failed to parse Location header {quoted(location)}")
+    is_absolute = bool(urlsplit(location).scheme)
+    # urljoin gives the current host to a URL such as `http:///login`, but Go leaves the host empty.
+    if urlsplit(location if is_absolute else next_url).hostname != request.host.lower():
+        return None
+    if sent >= MAX_REQUESTS:
+        return Redirect(location, request, f"stopped after {MAX_REQUESTS} redirects")
+    if target.scheme not in DEFAULT_PORTS:
+        return Redirect(next_url, request, f"unsupported protocol scheme {quoted(target.scheme)}")
+    # Go's client keeps a custom Host header only for a relative redirect.
+    headers = tuple(each for each in request.headers if not (is_absolute and each[0].lower() == "host"))
+    path = (target.path or "/") + (f"?{target.query}" if target.query else "")
+    return Redirect(next_url, request._replace(path=path, headers=headers, port=port, tls=target.scheme == "https"))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Callable
 from functools import partial
 from typing import Any, Literal, NamedTuple
 
@@ -11,7 +12,6 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.pod.container import Container
 from k8slab.engine.kubelet.pod.environment import expand
 from k8slab.engine.kubelet.pod.etc_files import NODE_SERVER
-from k8slab.engine.kubelet.prober.redirects import Fetched, follow
 from k8slab.engine.kubelet.processes.listeners import hears
 from k8slab.kube.api import core_v1 as core
 from k8slab.programs.containers.process import PROBE
@@ -21,6 +21,7 @@ from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED,
 from k8slab.programs.runtime.numbers_text import quoted
 
 with lazy_imports(globals()):
+    from k8slab.engine.kubelet.prober import redirects
     from k8slab.programs.containers.command_support import lacks_command, names_missing
 
 TLS_PORTS = frozenset((443, 4443, 5443, 6443, 8443, 9443, 10250, 10257, 10258, 10259))
@@ -50,6 +51,21 @@ class Outcome(NamedTuple):
     """Whether the probe succeeded with a warning, because it did not follow a redirect."""
     elsewhere: bool = False
     """Whether a redirect led to another container, or out of the Pod."""
+
+
+class Fetched(NamedTuple):
+    """The last request of a probe or a hook, and its response.
+
+    Attributes:
+        error: the message of Go's HTTP client, or "" if it returns the response.
+        requests: the number of requests that were sent.
+    """
+
+    url: str
+    request: HTTPRequest
+    answer: Answer
+    error: str = ""
+    requests: int = 1
 
 
 def failed(spec: core.Probe) -> Outcome:
@@ -136,6 +152,24 @@ def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int) -> Fet
     """Send the kubelet's HTTP request, and follow its redirects."""
     send = partial(_send, own, worker, now)
     return follow(url(get, own, worker.ip), request_of(get, own, worker.ip), send)
+
+
+def follow(address: str, request: HTTPRequest, send: Callable[[HTTPRequest], tuple[Answer, str]]) -> Fetched:
+    """Send a request to a URL, and follow its redirects. `send` returns a response and any connection error."""
+    count = 0
+    while True:
+        count += 1
+        # Servers build their redirects from the Host header, so it must have the port.
+        host = () if request.header("Host") else (("Host", address.split("/")[2].partition("?")[0]),)
+        last = Fetched(address, request, *send(request._replace(headers=(*host, *request.headers))), count)
+        if last.error or not 300 <= last.answer.status < 400:
+            return last
+        redirect = redirects.redirect_of(address, request, last.answer, count)
+        if redirect is None:
+            return last
+        address, request, error = redirect
+        if error:
+            return last._replace(url=address, error=error)
 
 
 def _send(own: Container, worker: Any, now: int, request: HTTPRequest) -> tuple[Answer, str]:
