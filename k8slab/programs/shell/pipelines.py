@@ -8,6 +8,7 @@ from typing import Any
 
 from k8slab.base.sim.clock import MILLISECOND, MINUTE
 from k8slab.base.sim.not_simulated import not_simulated
+from k8slab.programs.machine import hard_links
 from k8slab.programs.runtime import costs
 from k8slab.programs.runtime.budget import OutOfMemory, OutOfSteps, OverBudget
 from k8slab.programs.runtime.console import EOF, TEXT, Arrival, Input, text_input
@@ -15,7 +16,6 @@ from k8slab.programs.runtime.filesystem import FIFO
 from k8slab.programs.runtime.jobs import written
 from k8slab.programs.runtime.outcome import FOREVER, KILLED, MAX_STEPS, STEP, Blocked, Horizon, Job, Pipe
 from k8slab.programs.runtime.signals import NAMES, OWN
-from k8slab.programs.shell import hard_links
 from k8slab.programs.shell.endless import endless, spins
 from k8slab.programs.shell.redirections import PIPE_BYTES, Redirections
 from k8slab.programs.shell.syntax import Node, script

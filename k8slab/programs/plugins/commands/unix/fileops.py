@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from k8slab.programs.machine import hard_links
 from k8slab.programs.plugins.commands.unix.date import compact_date, read_date
 from k8slab.programs.plugins.commands.unix.stat_command import permissions
 from k8slab.programs.plugins.commands.unix.stress import take
@@ -18,7 +19,6 @@ from k8slab.programs.runtime.mounts import mount_of
 from k8slab.programs.runtime.options import Options, accept_only, is_musl, parse, refuse, usage
 from k8slab.programs.runtime.outcome import Refused
 from k8slab.programs.runtime.users import group_names, groups, user_names, users
-from k8slab.programs.shell import hard_links
 
 if TYPE_CHECKING:
     from k8slab.programs.runtime.context import Context, JobContext
