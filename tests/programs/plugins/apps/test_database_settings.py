@@ -43,3 +43,10 @@ def test_wordpress_needs_its_database_unless_an_old_image_creates_it(lab, tag, s
 def test_grafana_says_that_an_external_database_is_not_simulated(lab, settings, is_told):
     log = started(lab, "grafana/grafana", "GF_DATABASE_", settings).kubectl("logs app", echo=False).stdout
     assert ("database is not simulated" in log) == is_told and "HTTP Server Listen" in log
+
+
+def test_mysql_names_an_option_that_it_does_not_know():
+    lab = Lab(workers=1)
+    lab.kubectl("run db --image=mysql:8 --env=MYSQL_ROOT_PASSWORD=x -- --max-conections=9 --read-only", echo=False)
+    lab.run("90s")
+    assert "ignores these arguments: --max-conections\n" in lab.kubectl("logs db", echo=False).stdout

@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 Argv = list[str]
 TRIVY = "0.67.2"
 UNKNOWN = "k8slab: there is no vulnerability database: the image was not scanned and may have vulnerabilities"
+NO_VERDICT = "k8slab: there is no vulnerability database, so only the table without --exit-code is simulated"
 LEGEND = "Legend:\n- '-': Not scanned\n- '0': Clean (no security findings detected)\n"
 SWITCHES = frozenset(
     "--no-progress --ignore-unfixed --quiet -q --debug -d --insecure --list-all-pkgs --help -h --version".split()
@@ -69,7 +70,7 @@ def _bill(shell: Context, name: str, options: dict[str, str]) -> int:
 def _report(shell: Context, image: str, system: str, options: dict[str, str]) -> int:
     """Print a table that says "Not scanned". An exit code or another format would read as a clean result."""
     if (options.get("--format") or options.get("-f") or "table") != "table" or options.get("--exit-code", "0") != "0":
-        return refuse(shell, f"{UNKNOWN}. Only the table without --exit-code is simulated")
+        return refuse(shell, NO_VERDICT)
     shell.complain(not_simulated(UNKNOWN, "placeholder"))
     report = f"\nReport Summary\n\n{_boxed(['Target', 'Type', 'Vulnerabilities'], [image, system, '-'])}{LEGEND}"
     return _put(shell, options, report)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.timestamps import rfc3339
+from k8slab.programs.plugins.apps.sql import collation
 from k8slab.programs.plugins.apps.sql.postgres import psql_listings, routines, sequences
 from k8slab.programs.plugins.apps.sql.postgres.privileges import Privileges
 from k8slab.programs.plugins.apps.sql.postgres.psql_session import tabbed
@@ -164,6 +165,7 @@ class _Database:
             f'select sql from "{self.engine.place(schema)}".sqlite_master where name = ?', name)  # fmt: skip
         full = self._full(schema, name)
         query = re.sub(r"(?is)^create\s+view\s+.*?\s+as\s+", "", str(found[0][0]))
+        query = query.replace(f" collate {collation.NAME}", "")  # A real server does not know the lab's collation.
         text = f"CREATE VIEW {full} AS\n {query};"
         return Entry("VIEW", schema, name, text, f"TABLE {full}", f"DROP VIEW IF EXISTS {full};")
 
