@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Callable
+from functools import partial
 from typing import Any, Literal, NamedTuple
 
 from k8slab.base.lazy import lazy_imports
@@ -15,14 +17,16 @@ from k8slab.kube.api import core_v1 as core
 from k8slab.programs.containers.process import PROBE
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.dialects import SHELLS
-from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, HTTPRequest
+from k8slab.programs.runtime.exchange import NO_ANSWER, NO_NAME, OTHER, REFUSED, Answer, HTTPRequest
 from k8slab.programs.runtime.numbers_text import quoted
 
 with lazy_imports(globals()):
+    from k8slab.engine.kubelet.prober import redirects
     from k8slab.programs.containers.command_support import lacks_command, names_missing
 
 TLS_PORTS = frozenset((443, 4443, 5443, 6443, 8443, 9443, 10250, 10257, 10258, 10259))
 NO_COMMAND = 127
+MAX_BODY = 10 * 1024
 TIMED_OUT = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
 PLAIN = "http: server gave HTTP response to HTTPS client"
 MALFORMED = "net/http: HTTP/1.x transport connection broken: malformed HTTP response"
@@ -43,6 +47,25 @@ class Outcome(NamedTuple):
     failure: Literal["status", "refused", "timeout", "command", "other"] = "other"
     code: int = 0
     """The HTTP status, or the command's exit code."""
+    warning: bool = False
+    """Whether the probe succeeded with a warning, because it did not follow a redirect."""
+    elsewhere: bool = False
+    """Whether a redirect led to another container, or out of the Pod."""
+
+
+class Fetched(NamedTuple):
+    """The last request of a probe or a hook, and its response.
+
+    Attributes:
+        error: the message of Go's HTTP client, or "" if it returns the response.
+        requests: the number of requests that were sent.
+    """
+
+    url: str
+    request: HTTPRequest
+    answer: Answer
+    error: str = ""
+    requests: int = 1
 
 
 def failed(spec: core.Probe) -> Outcome:
@@ -78,7 +101,7 @@ def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
     if action is not None and not port_number(own.spec, action.port):
         return Outcome(False, f'port "{action.port}" not found', unknown=True)
     if spec.httpGet is not None:
-        return _http(spec, own, worker, now, asks)
+        return _http(spec, own, worker, now)
     if spec.tcpSocket is not None:
         host, port = spec.tcpSocket.host or worker.ip, port_number(own.spec, spec.tcpSocket.port)
         if asks is not None:
@@ -95,17 +118,24 @@ def probe(spec: core.Probe, own: Container, worker: Any, now: int, asks: Contain
     return _exec(spec, own, now)
 
 
-def _http(spec: core.Probe, own: Container, worker: Any, now: int, asks: Container | None) -> Outcome:
-    status, trouble = fetch(spec.httpGet, own, worker, now, asks)
-    if asks is not None and status > 0 and max(asks.process.program.latency, _under_load(asks)) > _timeout(spec):
+def _http(spec: core.Probe, own: Container, worker: Any, now: int) -> Outcome:
+    last = fetch(spec.httpGet, own, worker, now)
+    status, trouble = last.answer.status, last.error
+    asks = _listener(last.request.host, last.request.port, own, worker, now)
+    took = 0 if asks is None else last.requests * max(asks.process.program.latency, _under_load(asks))
+    if status > 0 and took > _timeout(spec):
         trouble = TIMED_OUT
     if trouble:
-        output = f"Get {quoted(url(spec.httpGet, own, worker.ip))}: {trouble}"
+        output = f"Get {quoted(last.url)}: {trouble}"
         if trouble == TIMED_OUT:
             return Outcome(False, output, failure="timeout")
-        return Outcome(False, output, failure="refused" if status == REFUSED and trouble != PLAIN else "other")
-    if 200 <= status < 400:
-        return Outcome(True, "")
+        # The explanation of a refused connection names the probe's own port, which did answer before a redirect.
+        is_refused = status == REFUSED and trouble != PLAIN and last.requests == 1
+        return Outcome(False, output, failure="refused" if is_refused else "other")
+    if 200 <= status < 300:
+        return Outcome(True, "", elsewhere=asks is not own)
+    if 300 <= status < 400:
+        return Outcome(True, f"Probe terminated redirects, Response body: {last.answer.body[:MAX_BODY]}", warning=True)
     return Outcome(False, f"HTTP probe failed with statuscode: {status}", failure="status", code=status)
 
 
@@ -118,19 +148,43 @@ def _under_load(container: Container) -> int:
     return container.queue.single if container.queue is not None else 0
 
 
-def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int, asks: Container | None) -> tuple[int, str]:
-    """Send the kubelet's HTTP request, and return the status code and any error message of Go's client."""
-    request = request_of(get, own, worker.ip)
+def fetch(get: core.HTTPGetAction, own: Container, worker: Any, now: int) -> Fetched:
+    """Send the kubelet's HTTP request, and follow its redirects."""
+    send = partial(_send, own, worker, now)
+    return follow(url(get, own, worker.ip), request_of(get, own, worker.ip), send)
+
+
+def follow(address: str, request: HTTPRequest, send: Callable[[HTTPRequest], tuple[Answer, str]]) -> Fetched:
+    """Send a request to a URL, and follow its redirects. `send` returns a response and any connection error."""
+    count = 0
+    while True:
+        count += 1
+        # Servers build their redirects from the Host header, so it must have the port.
+        host = () if request.header("Host") else (("Host", address.split("/")[2].partition("?")[0]),)
+        last = Fetched(address, request, *send(request._replace(headers=(*host, *request.headers))), count)
+        if last.error or not 300 <= last.answer.status < 400:
+            return last
+        redirect = redirects.redirect_of(address, request, last.answer, count)
+        if redirect is None:
+            return last
+        address, request, error = redirect
+        if error:
+            return last._replace(url=address, error=error)
+
+
+def _send(own: Container, worker: Any, now: int, request: HTTPRequest) -> tuple[Answer, str]:
+    """Send one request, and return the response and any error message of Go's client."""
     host, port, secure = request.host, request.port, request.tls
+    asks = _listener(host, port, own, worker, now)
     if asks is None:
-        status = worker.kubelet.world.ask(None, queries.Exchange(host, port, request)).status
-        return status, PLAIN if secure and status == OTHER else _trouble(status, host, port)
-    status = asks.process.answer(request, now) if hears(asks, port, _client(worker)) else REFUSED
-    if status > 0 and secure and not speaks_tls(asks, port):
-        return 0, PLAIN
-    if status > 0 and not secure and asks.process.program.tls:
-        return 400, ""
-    return status, _trouble(OTHER if status < 0 else status, host, port)
+        answer = worker.kubelet.world.ask(None, queries.Exchange(host, port, request))
+        return answer, PLAIN if secure and answer.status == OTHER else _trouble(answer.status, host, port)
+    answer = asks.process.answer(request, now) if hears(asks, port, _client(worker)) else Answer(REFUSED)
+    if answer.status > 0 and secure and not speaks_tls(asks, port, now):
+        return Answer(REFUSED), PLAIN
+    if answer.status > 0 and not secure and asks.process.program.tls:
+        return Answer(400), ""
+    return answer, _trouble(OTHER if answer.status < 0 else answer.status, host, port)
 
 
 def request_of(get: core.HTTPGetAction, own: Container, ip: str) -> HTTPRequest:
@@ -207,10 +261,10 @@ def _awaits(process: Any, argv: list[str], now: int) -> bool:
     return process.program.stand_in and process.script is None and names_missing(argv, process.files_at(now))
 
 
-def speaks_tls(container: Container, port: int) -> bool:
+def speaks_tls(container: Container, port: int, now: int) -> bool:
     """Return whether a port serves HTTPS: the program uses TLS or is a placeholder, or it is a usual TLS port."""
     program = container.process.program
-    return program.tls or program.stand_in or port in TLS_PORTS
+    return program.tls or program.stand_in or port in TLS_PORTS or container.process.has_certificate(port, now)
 
 
 def port_number(container: core.Container, port: int | str) -> int:
