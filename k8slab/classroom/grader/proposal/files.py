@@ -5,21 +5,25 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from itertools import count
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from k8slab.base import textfile
 from k8slab.classroom.grader.authoring import wrong_solutions
 from k8slab.classroom.grader.authoring.generated_files import has_edits, stamped
 from k8slab.classroom.grader.authoring.selfcheck import ENOUGH_RIGHT
 from k8slab.classroom.grader.authoring.skeleton import write_files
 from k8slab.classroom.grader.proposal.model import Proposal, Written
 from k8slab.classroom.grader.proposal.trial import Outcome, Outcomes
-from k8slab.course.checks.requirement_file import FILE, dump_requirements
+from k8slab.course.checks.requirement import Requirement
+from k8slab.course.checks.requirement_file import FILE, dump_requirements, load_requirements
 from k8slab.course.structure.block_yaml import BlockDumper
 from k8slab.errors import K8sLabError
+from k8slab.kube.api import yaml_reader
 
 #: The folder in `grading/NAME/` that keeps the author's replaced files. Learners get the exercise's own folder.
 REPLACED = "replaced"
@@ -35,6 +39,17 @@ def shown(path: Path) -> str:
     """Return a path for a message: from the working directory if it is below that."""
     absolute = Path(os.path.abspath(path))
     return str(absolute.relative_to(Path.cwd()) if absolute.is_relative_to(Path.cwd()) else absolute)
+
+
+def present_requirements(exercise: Path) -> dict[str, Requirement]:
+    """Return the requirements in an exercise's `checks.yaml`. A mistake in one does not hide the others."""
+    found: dict[str, Requirement] = {}
+    with suppress(K8sLabError, OSError):
+        table = yaml_reader.load(textfile.read(exercise / FILE), as_text=True)
+        for key, data in table.items() if isinstance(table, dict) else ():
+            with suppress(K8sLabError):
+                found |= load_requirements(yaml.dump({key: data})).requirements
+    return found
 
 
 def refuse_edited(exercise: Path) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import msgspec
@@ -14,6 +14,7 @@ from k8slab.classroom.grader.proposal.model import Proposal
 from k8slab.classroom.grader.proposal.network import propose_network
 from k8slab.classroom.grader.proposal.objects import propose_objects
 from k8slab.classroom.grader.proposal.permissions import propose_permissions
+from k8slab.classroom.grader.proposal.requirement_keys import assign_keys
 from k8slab.classroom.grader.proposal.solution import Item, Solution
 from k8slab.classroom.grader.proposal.task_text import TaskText
 from k8slab.classroom.grader.proposal.workloads import propose_workloads
@@ -21,6 +22,7 @@ from k8slab.course.checks import reading
 from k8slab.course.checks.answers import is_manifest_name
 from k8slab.course.checks.behavior_pods import pods_of
 from k8slab.course.checks.expectation import Expectation
+from k8slab.course.checks.requirement import Requirement
 from k8slab.explain.analysis.fields import field
 from k8slab.notebook.lab import Lab
 
@@ -29,11 +31,12 @@ MAX_WORDS = 4
 #: With this many points for other requirements, a workload that exists and is ready earns less.
 ENOUGH_POINTS = 4
 _ASSIGNED = {"Pod": ("status.podIP", "spec.nodeName"), "Service": ("spec.clusterIP", "spec.ports[0].nodePort")}
-_FILLERS = {"the", "a", "an", "is", "has", "of", "with", "and", "to", "in", "on", "from", "its", "but", "for"}
 
 
-def list_proposals(solution: Solution) -> tuple[list[Proposal], list[str]]:
-    """Return the numbered proposals for a solution, and notes for its author."""
+def list_proposals(
+    solution: Solution, present: Mapping[str, Requirement] | None = None
+) -> tuple[list[Proposal], list[str]]:
+    """Return the numbered proposals for a solution, and notes for its author. ``present`` is from `checks.yaml`."""
     context, notes = Context(solution), list(solution.notes)
     rules = (propose_objects, propose_workloads, propose_network, propose_permissions)
     drafts = sorted((pair for rule in rules for pair in rule(context)), key=lambda pair: context.items.index(pair[0]))
@@ -54,12 +57,10 @@ def list_proposals(solution: Solution) -> tuple[list[Proposal], list[str]]:
     _untick_namespaces(kept)
     notes += _notes(context, proposals)
     proposals.sort(key=lambda one: (one.task or 0, not one.ticked))
-    names: list[str] = []
     for number, one in enumerate(proposals, 1):
         _use_own_values(one, solution)
-        names.append(_name(one.title, names))
-        one.number, one.name = number, names[-1]
-    return proposals, notes
+        one.number = number
+    return proposals, notes + assign_keys(proposals, present or {})
 
 
 def _holds(proposal: Proposal, lab: Lab) -> bool:
@@ -172,11 +173,3 @@ def _replaced(data: Any, pattern: re.Pattern[str], placeholder: str, is_one: boo
         return [_replaced(one, pattern, placeholder, is_one) for one in data]
     # The rules write `at least 1` themselves.
     return pattern.sub(placeholder, data) if isinstance(data, str) and not (is_one and data == "at least 1") else data
-
-
-def _name(title: str, taken: list[str]) -> str:
-    """Return a short name for a title that no other requirement has."""
-    words = [one for one in re.findall(r"[a-z\d]+", title.lower()) if one not in _FILLERS]
-    candidates = ["-".join(words[:length]) for length in range(4, 8)]
-    candidates += [f"{candidates[0]}-{number}" for number in range(2, len(taken) + 3)]
-    return next(one for one in candidates if one not in taken)

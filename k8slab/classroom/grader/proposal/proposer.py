@@ -52,7 +52,7 @@ class Proposer:
         """Run the solution, and list what it has achieved."""
         self._progress(Progress(0, 1, "Running your solution"))
         self._solution, self._outcomes = run_solution(self._exercise.resolve(), self._template), None
-        self._proposals, notes = list_proposals(self._solution)
+        self._proposals, notes = list_proposals(self._solution, files.present_requirements(self._exercise))
         if not self._proposals:
             problem = "There is nothing to propose: the saved solution changes no object and answers no question."
             raise K8sLabError(" ".join([problem, "Solve the task, and save the notebook.", *notes[:2]]))
