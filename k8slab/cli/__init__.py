@@ -10,13 +10,16 @@ from typing import NoReturn
 
 from k8slab import __version__
 from k8slab.base.terminal_escaping import escape, escaped_output
-from k8slab.cli import authoring, chaos, check, cluster, diagnose, export, grading, jupyter, translations
+from k8slab.cli import authoring, chaos, check, cluster, diagnose, export, grading, jupyter, leftovers, translations
 from k8slab.errors import K8sLabError
 
 #: The sections of `k8slab --help`, one for each kind of reader. A section starts with the command to try first.
 HELP_SECTIONS = {
     "learn": ("lab", "demo", "check", "docs"),
-    "teach": ("course", "exercise", "site", "export", "translations", "hub", "gradebook", "grade", "regrade", "return"),
+    "teach": (
+        *("course", "exercise", "site", "export", "translations", "hub"),
+        *("gradebook", "grade", "regrade", "leftovers", "return"),
+    ),
     "test an application": ("diagnose", "chaos", "serve"),
     "maintain": ("doctor", "kernel", "replay", "convert"),
 }
@@ -78,7 +81,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--version", action="version", version=f"k8slab {__version__}")
     parser.set_defaults(extra="", error_code=1)
     commands = parser.add_subparsers(prog=parser.prog, metavar="COMMAND", required=True, help=argparse.SUPPRESS)
-    for group in (jupyter, cluster, export, diagnose, chaos, check, authoring, translations, grading):
+    for group in (jupyter, cluster, export, diagnose, chaos, check, authoring, translations, grading, leftovers):
         group.add(commands)
     # argparse has no public way to list subcommands in sections.
     summaries = {summary.dest: summary for summary in commands._choices_actions}

@@ -25,6 +25,7 @@ _ADVICE = {
         "{text} For Moodle, add the grading worksheet and grade again; otherwise adjust the points yourself."
     ),
     Cause.LOST_WORK: "{text} If that is wrong, add their submission and grade again.",
+    Cause.KEPT_WORK: "{text} You can remove it on the Overview.",
     Cause.COLUMN: "{text} on the Publish page of the assignment",
     Cause.GROUP_FEEDBACK: "{text} Upload their pages from feedback-pages.zip by hand.",
     Cause.UNSENT: "{text} Send them their pages from feedback-pages.zip yourself.",

@@ -7,17 +7,19 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.drafts import Drafts
 from k8slab.classroom.grader.intake.sources import TABLES, Sources, open_sources
 from k8slab.classroom.grader.record.database import Gradebook
-from k8slab.classroom.grader.record.definitions import follow_course, read_definitions
+from k8slab.classroom.grader.record.definitions import follow_course, outline_of, read_definitions
 
 
 class Course:
-    """A course on this computer. The folders are those of `open_sources`, and ``titles`` is set by `follow`."""
+    """A course on this computer. The folders are those of `open_sources`. `follow` sets ``titles`` and ``drafts``."""
 
     def __init__(self, course: Path | None = None, exercises: Path | None = None, rubrics: Path | None = None) -> None:
         self.folders = course, exercises, rubrics
         self.titles: dict[str, str] = {}
+        self.drafts: Drafts = {}
         self._followed: tuple[set[str], list[int]] | None = None
 
     @property
@@ -32,11 +34,12 @@ class Course:
             yield sources
 
     def settings_files(self) -> list[Path]:
-        """Return the files that list the exercises and the assignments."""
+        """Return the files that list the exercises and the assignments, and those that can complete a draft."""
         course, _, rubrics = self.folders
-        return (
-            [course / "course.yaml", course / "grading" / TABLES] if course else [rubrics / TABLES] if rubrics else []
-        )
+        if course is None:
+            return [rubrics / TABLES] if rubrics else []
+        own = sorted([*course.glob("exercises/*/*.*"), *course.glob("grading/*/checks.py")])
+        return [course / "course.yaml", course / "grading" / TABLES, *own]
 
     def _modified(self) -> list[int]:
         return [path.stat().st_mtime_ns if path.exists() else 0 for path in self.settings_files()]
@@ -59,6 +62,8 @@ class Course:
         with self.open() as sources:
             rubrics = sources.load()
             self.titles = {name: rubric.title for name, rubric in rubrics.items()}
-            assignments = read_assignments(sources.settings, [*rubrics, *sources.unavailable])
+            self.titles |= {name: outline_of(book, name).title for name in sources.drafts}
+            self.drafts = sources.drafts
+            assignments = read_assignments(sources.settings, [*rubrics, *sources.without_rubric])
             outlines = {name: rubrics[name].outline() for name in sorted({*assigned, *assignments} & rubrics.keys())}
-            follow_course(book, assignments, outlines, rubrics if sources.settings else ())
+            follow_course(book, assignments, outlines, self.titles if sources.settings else (), sources.drafts)

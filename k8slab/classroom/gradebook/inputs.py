@@ -7,9 +7,10 @@ from typing import NamedTuple
 
 from k8slab.classroom.grader.intake import batch_options
 from k8slab.classroom.grader.intake.batch_options import Order
+from k8slab.classroom.grader.intake.drafts import refuse_drafts
 from k8slab.classroom.grader.intake.sources import TABLES, Sources, as_toml, read_tables
 from k8slab.classroom.grader.record import earlier_batches, values
-from k8slab.classroom.grader.record.database import Gradebook
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.record.values import Definition, Upload
 from k8slab.errors import K8sLabError
@@ -53,6 +54,17 @@ def has_new_uploads(book: Gradebook, standings: Standings) -> bool:
     return graded != {one.digest for one in graded_uploads(book, standings).values()}
 
 
+def removed_work(book: Gradebook, standings: Standings, results: list[Key]) -> list[Key]:
+    """Return the results that end if grading does not find their work, because a person must have removed its file.
+
+    That is none of them if a download has come since the last grading, because it may have replaced theirs.
+    """
+    downloads = {one.digest for one in graded_uploads(book, standings).values() if not one.is_roster}
+    if downloads - standings.graded_inputs:
+        return []
+    return [key for key in results if not standings.results[key].is_kept]
+
+
 def batches_of(book: Gradebook, definition: Definition) -> list[Path]:
     """Return the batches of ``k8slab grade`` that have results for an assignment."""
     return [
@@ -65,6 +77,7 @@ def batches_of(book: Gradebook, definition: Definition) -> list[Path]:
 
 def gather(book: Gradebook, standings: Standings, sources: Sources) -> Inputs:
     """Return the uploads and versions of an assignment, with its checks. Raises K8sLabError."""
+    refuse_drafts(standings.outlines, sources.drafts)
     order = Order(submissions=[], exercise=standings.assignment.name, date_order=book.note(DATE_ORDER))
     order.by_hand_after_penalty = True
     uploads = graded_uploads(book, standings)

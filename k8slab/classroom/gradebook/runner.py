@@ -120,7 +120,8 @@ class Runner:
             if order or earlier:
                 batch.exercises = list(standings.outlines)
                 with book.change(author, f"Graded {standings.assignment.title}"):
-                    store(book, batch, values.PAGE, earlier, names)
+                    removed = inputs.removed_work(book, standings, earlier) if order else earlier
+                    store(book, batch, values.PAGE, earlier, names, removed)
                     # A wrong list may have been removed while its learners still had results.
                     class_lists.remove_unlisted(book, (key.learner for key in earlier))
                     if standings.versions:

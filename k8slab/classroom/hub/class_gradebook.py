@@ -67,15 +67,15 @@ class HubCourse(Course):
         """Copy the assignments and outlines. Without its hidden checks, only an exercise's title is known."""
         self.titles = {one.name: one.title for lesson in self._catalogue.course.lessons for one in lesson.exercises}
         sources = hidden_checks.installed(self._data)
-        rubrics = sources.load() if sources else {}
+        rubrics, self.drafts = (sources.load(), sources.drafts) if sources else ({}, {})
         assignments = read_assignments(self._data / hidden_checks.FOLDER, {*self.titles, *rubrics})
         outlines = {
             name: rubrics[name].outline()
             if name in rubrics
-            else outline_of(book, name)._replace(title=self.titles[name])
+            else outline_of(book, name)._replace(title=self.titles[name], draft="")
             for name in sorted({*assigned, *assignments} & {*self.titles, *rubrics})
         }
-        follow_course(book, assignments, outlines, assigned)
+        follow_course(book, assignments, outlines, assigned, self.drafts)
 
 
 def _grader_process(data: Path) -> dict[str, Any]:

@@ -1,11 +1,12 @@
 """The service's copy of a course's hidden checks and assignments, which ``k8slab hub`` writes.
 
 ``class-data/checks`` has ``exercises/`` and ``grading/`` if the hub grades, and the instructor's own ``course.toml``
-if the course has one.
+if the course has one. ``drafts.json`` says why the hub cannot grade the course's drafts.
 """
 
 from __future__ import annotations
 
+import json
 import stat
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -13,18 +14,21 @@ from pathlib import Path
 
 from k8slab.base import storage
 from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.drafts import described
 from k8slab.classroom.grader.intake.sources import NOT_INSTALLED, TABLES, Sources, open_sources
 from k8slab.course.structure.syllabus import read_course
 
 FOLDER = "checks"
+_DRAFTS = "drafts.json"
 
 
 def installed(data: Path) -> Sources | None:
     """Return what the service with the private folder ``data`` grades with, or None if it has no hidden checks."""
     folder = data / FOLDER
-    if not (folder / "grading" / TABLES).is_file():
+    drafts = json.loads((folder / _DRAFTS).read_bytes()) if (folder / _DRAFTS).is_file() else {}
+    if not (drafts or (folder / "grading" / TABLES).is_file()):
         return None
-    return Sources(folder / "exercises", folder / "grading", settings=folder)
+    return Sources(folder / "exercises", folder / "grading", settings=folder, drafts=drafts)
 
 
 @contextmanager
@@ -67,9 +71,12 @@ def _copy_checks(source: Path | None, staged: Path) -> list[str]:
         sources.load()
         _copy_folder(sources.exercises, staged / "exercises")
         _copy_folder(sources.rubrics, staged / "grading")
+    warnings = [described(name, reason) for name, reason in sources.drafts.items()]
+    if sources.drafts:
+        storage.write(staged / _DRAFTS, json.dumps(sources.drafts), private=True)
     if sources.unavailable:
-        return [f"the hub cannot grade {', '.join(sources.unavailable)}, because {NOT_INSTALLED}"]
-    return []
+        warnings.append(f"the hub cannot grade {', '.join(sources.unavailable)}, because {NOT_INSTALLED}")
+    return warnings
 
 
 def _copy_folder(source: Path, target: Path) -> None:

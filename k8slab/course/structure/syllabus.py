@@ -160,7 +160,10 @@ Entry = LessonEntry | ExerciseEntry
 
 
 class Course(NamedTuple):
-    """A course: its title, lessons, the current name for each former name, folder, file, curricula and tracks."""
+    """A course: its title, lessons, the current name for each former name, folder, file, curricula and tracks.
+
+    `unwritten` has a message for each listed exercise whose notebook does not exist, by its name.
+    """
 
     title: str
     lessons: tuple[LessonEntry, ...]
@@ -169,6 +172,7 @@ class Course(NamedTuple):
     file: Path
     curricula: tuple[Curriculum, ...] = ()
     tracks: tuple[Track, ...] = ()
+    unwritten: dict[str, str] = {}
 
     @property
     def entries(self) -> list[Entry]:
@@ -203,11 +207,11 @@ class Course(NamedTuple):
         return [name, *(old for old, new in self.renamed.items() if new == name)]
 
 
-def read_course(root: Path | None = None, language: str = "en") -> Course:
+def read_course(root: Path | None = None, language: str = "en", *, allow_drafts: bool = False) -> Course:
     """Read the course in a folder: an instructor's course, a learner's copy, or by default the bundled course.
 
     Notebooks that a learner has deleted from their copy are left out. Raises CourseError if the course file is
-    invalid, lists a name twice, or lists a lesson or exercise that does not exist.
+    invalid or lists a name twice. Without `allow_drafts`, also if it lists a lesson or exercise that does not exist.
     """
     root = root or bundled.content()
     file = _course_file(root)
@@ -219,10 +223,12 @@ def read_course(root: Path | None = None, language: str = "en") -> Course:
         raise CourseError(f"{file} lists no lessons: add `lessons:`, or `parts:` with lessons in them")
     lessons = []
     for number, (part, one) in enumerate(listed, 1):
-        lesson = finder.lesson(_LessonSpec(one) if isinstance(one, str) else one, number, part)
+        lesson = finder.lesson(_LessonSpec(one) if isinstance(one, str) else one, number, part, allow_drafts)
         if lesson is not None:
             lessons.append(lesson)
     course = Course(spec.title, tuple(lessons), finder.renamed, root, file, spec.curricula, spec.tracks)
+    if allow_drafts:
+        return course._replace(unwritten=finder.unwritten)
     if not is_copy and (problems := finder.missing or [*_unlisted(course), *_track_name_problems(course)]):
         raise CourseError(f"{file}: {'; '.join(problems)}")
     return course
@@ -312,6 +318,7 @@ class _Finder:
     def __init__(self, file: Path, roots: list[Path], language: str, renamed: dict[str, str]) -> None:
         self.renamed = renamed
         self.missing: list[str] = []
+        self.unwritten: dict[str, str] = {}
         self._file = file
         self._lessons = [root / part for root in roots for part in (LESSONS, f"notebooks/{language}", language)]
         self._exercises = [root / "exercises" for root in roots]
@@ -319,7 +326,7 @@ class _Finder:
         # In a browser, each file is a request, and opening every notebook takes seconds.
         self._outlined = _outlined(file) if sys.platform == "emscripten" else {}
 
-    def lesson(self, spec: _LessonSpec, number: int, part: _PartSpec) -> LessonEntry | None:
+    def lesson(self, spec: _LessonSpec, number: int, part: _PartSpec, allow_draft: bool) -> LessonEntry | None:
         name, *former = self._names(spec.name)
         exercises = tuple(filter(None, map(self._exercise, spec.exercises)))
         stems = (f"{number:02}-{name}", name, *former)
@@ -329,7 +336,8 @@ class _Finder:
                 planning = spec.demos, spec.workshop, part.elective, spec.needs
                 return LessonEntry(name, f"{number}. {title}", minutes, path, exercises, number, part.title, *planning)
         self._report("lesson", name, [path.stem for folder in self._lessons for path in folder.glob("*.ipynb")])
-        return None
+        draft = LessonEntry(name, f"{number}. {name}", 0, self._lessons[0] / f"{name}.ipynb", exercises, number)
+        return draft if allow_draft else None
 
     def _exercise(self, listed: str) -> ExerciseEntry | None:
         name, *_ = names = self._names(listed)
@@ -338,6 +346,7 @@ class _Finder:
                 title, minutes = self._outlined.get(path) or _title_and_minutes(path, name)
                 return ExerciseEntry(name, title[:1].upper() + title[1:], minutes, path)
         self._report("exercise", name, [path.name for folder in self._exercises for path in folder.glob("*")])
+        self.unwritten[name] = f"{self._file}: {self.missing[-1]}: create it with `k8slab exercise new {name}`"
         return None
 
     def _names(self, listed: str) -> list[str]:

@@ -481,13 +481,12 @@ def test_a_withdrawn_learners_work_outlasts_a_download_without_it(you):
     assert term(you) == {"a@example.edu": "6 missing", "b@example.edu": "9 missing"}
 
 
-def test_work_that_a_new_download_lacks_is_reported(you):
+def test_work_that_a_new_download_lacks_is_kept_and_reported(you):
     rows = {"1,Learner A,a@example.edu": 4, "2,Learner B,b@example.edu": 9}
     you.moodle(NAME, MAIL, rows)
     you.moodle(NAME, MAIL, rows | {"2,Learner B,b@example.edu": None})
-    assert "The earlier work of Learner B (b@example.edu) no longer counts" in you.get("publish")
-    you.moodle(NAME, MAIL, {"3,Learner C,c@example.edu": 4})
-    assert "no longer counts" not in you.get("publish"), "the same work has only changed its owner"
+    assert "the work of Learner B (b@example.edu), so their earlier work still counts" in you.get("publish")
+    assert term(you) == {"a@example.edu": "4 missing", "b@example.edu": "9 missing"}
 
 
 def test_a_learner_who_was_added_by_hand_stays_without_their_work(you):
@@ -495,6 +494,7 @@ def test_a_learner_who_was_added_by_hand_stays_without_their_work(you):
     for learners in ("abc", "a"):
         you.drop("work.zip", zipped({f"{one}/a.ipynb": answer(5) for one in learners}))
         you.grade()
+    assert you.do("assignment", "remove-work", all="", listed=["b", "c"]) == ""
     assert list(term(you)) == ["a", "b"]
 
 

@@ -28,6 +28,7 @@ def show(request: Request) -> Response:
     groups, error = defaultdict(list), request.site.runner.errors.get(standings.assignment.name)
     for key, group in book.all(values.GROUP, subjects).items():
         groups[group].append(key.learner)
+    with_kept_work = {key.learner for key, one in standings.results.items() if one.is_kept}
     return request.show(
         "assignment",
         everyone=everyone,
@@ -35,8 +36,9 @@ def show(request: Request) -> Response:
         counts=Counter(cell_of(one).state for one in everyone),
         uploads=inputs.uploads_of(book, subjects),
         has_new_uploads=inputs.has_new_uploads(book, standings),
+        kept=[one for one in everyone if one.learner in with_kept_work],
         date_order=book.note(inputs.DATE_ORDER),
-        warnings=warnings_of(standings, everyone),
+        warnings=[one for one in warnings_of(standings, everyone) if one.kind != Cause.KEPT_WORK],
         asks_for_dates=error is not None and error.kind == Cause.DATE_ORDER,
         has_report=any(run.report_data or run.report for run in standings.runs.values()),
         extensions={key.learner: terms for key, terms in book.all(values.EXTENSION, subjects).items()},

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from k8slab.classroom.gradebook import path_form, rendering
+from k8slab.classroom.gradebook.pages import leftovers
 from k8slab.classroom.gradebook.rendering import points
 from k8slab.classroom.gradebook.web import Request, Response, url
 from k8slab.classroom.grader.export import replays
@@ -21,6 +22,7 @@ from k8slab.classroom.grader.model.warning import Cause
 from k8slab.classroom.grader.record import standings as states
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Key
+from k8slab.classroom.grader.record.leftover_actions import targets_of
 from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.classroom.grader.record.standings import Part, Standing, Standings, submission_of
 from k8slab.classroom.grader.record.values import ManualPoints
@@ -65,7 +67,8 @@ def fields_of(standings: Standings, one: Standing) -> Iterator[Field]:
         yield from (field(part.exercise, test["name"], test["title"], test["max_score"], test) for test in tests)
         # A mark stays when its check has gone, so it needs a field in which it can be cleared.
         others = {key.item for key in marks if key.subject == part.exercise} - {"", *(test["name"] for test in tests)}
-        yield from (field(part.exercise, name, f"The check {name}", outline.points) for name in sorted(others))
+        titles = {leftover.row.check: leftover.title for leftover in one.leftovers}
+        yield from (field(part.exercise, name, titles.get(name, name), outline.points) for name in sorted(others))
         if outline.points:
             yield field(part.exercise, "", outline.title, outline.points)
     if standings.assignment.has_total and all(outline.points for outline in standings.outlines.values()):
@@ -93,6 +96,8 @@ def show(request: Request) -> Response:
         fields=list(fields_of(standings, one)),
         edited=lambda field: edited(request, field.name) if request.error else None,
         details=details,
+        targets=targets_of(standings, one),
+        sharing=lambda leftover: len(leftovers.with_same_check(everyone, leftover)),
         choices=path_form.choices(standings, one, details),
         picture=lambda digest: picture_page(request, digest),
         submission_of=submission_of,

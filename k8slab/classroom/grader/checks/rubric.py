@@ -6,7 +6,7 @@ import hashlib
 import math
 import re
 import tomllib
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -39,11 +39,15 @@ class Item(NamedTuple):
 
 
 class Outline(NamedTuple):
-    """What an exercise gives points for, without the code of its checks."""
+    """What an exercise gives points for, without the code of its checks.
+
+    ``draft`` says why the exercise cannot be graded now. The checks are then those from when it last could.
+    """
 
     title: str
     checks: tuple[Item, ...] = ()
     criteria: tuple[Item, ...] = ()
+    draft: str = ""
 
     @property
     def points(self) -> float:
@@ -174,7 +178,7 @@ def public_rubric(exercise: Path) -> Rubric:
     return _with_answers(rubric._replace(pictures=False), rubric.checks())
 
 
-def load_rubrics(folder: Path, exercises: Path) -> dict[str, Rubric]:
+def load_rubrics(folder: Path, exercises: Path, without: Collection[str] = ()) -> dict[str, Rubric]:
     """Load a course's rubrics by exercise name. ``exercises`` has the public checks. Raises RubricError."""
     path = folder / "course.toml"
     try:
@@ -186,10 +190,11 @@ def load_rubrics(folder: Path, exercises: Path) -> dict[str, Rubric]:
     tables = course.get("exercises")
     if not isinstance(tables, dict) or not tables:
         raise RubricError(f"{path}: there is no [exercises.NAME] table")
-    return {name: _rubric(path, exercises, name, table) for name, table in tables.items()}
+    return {name: read_rubric(path, exercises, name, table) for name, table in tables.items() if name not in without}
 
 
-def _rubric(path: Path, exercises: Path, name: str, table: dict[str, Any]) -> Rubric:
+def read_rubric(path: Path, exercises: Path, name: str, table: dict[str, Any]) -> Rubric:
+    """Return the rubric for an exercise's table in the ``course.toml`` at a path. Raises K8sLabError."""
     answers = table.get("answers", [])
     if not isinstance(answers, list) or not all(isinstance(one, str) and one.isidentifier() for one in answers):
         raise RubricError(f"{path}: [exercises.{name}] answers must be a list of Python names")

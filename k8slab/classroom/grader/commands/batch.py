@@ -41,6 +41,7 @@ from k8slab.classroom.grader.record.database import (
 )
 from k8slab.classroom.grader.record.definitions import follow_course, read_definitions
 from k8slab.classroom.grader.record.instructions import for_grading
+from k8slab.classroom.grader.record.kept_work import add_to_batch
 from k8slab.classroom.grader.record.manual_points import ManualRow
 from k8slab.classroom.grader.record.run_warnings import still_true
 from k8slab.classroom.grader.record.storing import store
@@ -230,7 +231,7 @@ def _store(book: Gradebook, graded: GradedBatch, out: Path, order: Order, rules:
     of_course = {name: one for name, one in rules.assignments.items() if name not in of_pages}
     parts = (part for name in graded.exercises if name in rules.assignments for part in rules.assignments[name].weights)
     outlines = {name: rules.rubrics[name].outline() for name in sorted({*graded.exercises, *parts} & {*rules.rubrics})}
-    follow_course(book, of_course, outlines, graded.exercises)
+    follow_course(book, of_course, outlines, graded.exercises, rules.drafts)
     command = "grade" if is_new else "regrade"
     with book.change(local_author(), f"Graded {', '.join(graded.exercises)} with k8slab {command}"):
         newer, before = set(), set()
@@ -238,11 +239,15 @@ def _store(book: Gradebook, graded: GradedBatch, out: Path, order: Order, rules:
             stored = book.all(values.RESULT, graded.exercises)
             newer = earlier_batches.replaced_in(out) | {key[:2] for key, one in stored.items() if one.source == PAGE}
             before = {(one.exercise, one.student or one.learner) for one in earlier_batches.results_in(out)}
+        elif batch_options.has_same_submissions(out, order):
+            before = {(one.exercise, one.student) for one in earlier_batches.results_in(out)}
+            before = {pair for pair in before if pair[0] in graded.exercises}
         for one in (of_pages[name] for name in graded.exercises if is_new and order.late and name in of_pages):
             book.put(values.ASSIGNMENT, Key(one.name), values.Definition(one, PAGE))
         results = [one for one in graded.results if (one.result.exercise, one.result.student) not in newer]
         downloaded = {path: change_before(book, path) for path in map(Path, order.rosters)}
-        store(book, replace(graded, results=results), COMMAND, [Key(*one) for one in before - newer])
+        kept = store(book, replace(graded, results=results), COMMAND, [Key(*one) for one in before - newer])
+        add_to_batch(graded, kept)
         excuses.follow_lists(book, [excuses.Source(ClassList([path]), number) for path, number in downloaded.items()])
         if out == earlier_batches.main_folder(out):
             book.set_note(tables.NEWEST_BATCH, "/".join(graded.exercises))

@@ -111,6 +111,14 @@ def load(grades: Path, overrides: dict[str, Any]) -> tuple[Order, list[str]]:
     return msgspec.structs.replace(_with_paths(order, locate), **overrides), notes
 
 
+def has_same_submissions(grades: Path, order: Order) -> bool:
+    """Return whether an order has the paths of a grades folder's batch, so that its downloads replace those."""
+    others = {"course": "", "exercises": "", "rubrics": "", "rosters": []}
+    with contextlib.suppress(K8sLabError):
+        return set(load(grades, others)[0].submissions) == set(order.submissions)
+    return False
+
+
 def course_of(grades: Path) -> tuple[Path | None, Path | None, Path | None]:
     """Return the course, the exercises and the hidden checks of a grades folder. Raises K8sLabError."""
     return load(grades, {"submissions": [], "rosters": []})[0].folders

@@ -19,6 +19,7 @@ from k8slab.classroom.grader.intake.cloud_storage import fetch, is_address, name
 from k8slab.classroom.grader.intake.collect import collect
 from k8slab.classroom.grader.intake.conversion import convert, has_markdown_objects, takes_files
 from k8slab.classroom.grader.intake.decisions import Decisions
+from k8slab.classroom.grader.intake.drafts import leave_out_blocked
 from k8slab.classroom.grader.intake.enrol import Enrolment, Scope, enrol
 from k8slab.classroom.grader.intake.handin import File, RawSubmission, RawSubmissions
 from k8slab.classroom.grader.intake.identification import Identification
@@ -73,7 +74,7 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     A regrade keeps the guesses of the ``regraded`` results. Raises K8sLabError, also if a submission is for an
     unavailable exercise.
     """
-    exercises = [*rules.rubrics, *rules.unavailable]
+    exercises = list(dict.fromkeys([*rules.rubrics, *rules.unavailable, *rules.blocked]))
     earlier = {one.origin.place: one for one in regraded if one.origin.place and not one.parts}
     graded_as = {place: one.exercise for place, one in earlier.items() if one.verdict != UNDECIDED}
     recorded = rules.instructions.recorded
@@ -84,7 +85,9 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
         found = _collect(options, folder, rules, {one.id for one in recorded})
         found[:] = [each for one in found for each in _for_each_part(one, options, rules)]
         found[:] = [_with_exercise(one, graded_as.get(one.place), rules) for one in found]
-        found.warnings += assume_exercise(found, rules.rubrics, graded_as)
+        found.warnings += assume_exercise(found, {*rules.rubrics, *rules.blocked}, graded_as)
+        if not order.exercise:
+            leave_out_blocked(found, rules.blocked)
         if not order.names:
             found.warnings += repository_ids.assign(found, recorded, lambda one: _is_listed(one, listed))
         return found
@@ -185,7 +188,8 @@ def _collect(order: Order, into: Path, rules: ClassRules, learners: Collection[s
 
 def _with_exercise(one: RawSubmission, earlier: str | None, rules: ClassRules) -> RawSubmission:
     """Return a hand-in that names no exercise with the assigned one, if that is known without the rest of the class."""
-    possible = in_title(one, rules.rubrics) or list(rules.rubrics)
+    known = list(dict.fromkeys([*rules.rubrics, *rules.blocked]))
+    possible = in_title(one, known) or known
     assigned = (earlier or possible[0]) if len(possible) == 1 else ""
     return one._replace(exercise=one.exercise or rules.exercise or assigned)
 

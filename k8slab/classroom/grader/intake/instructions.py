@@ -16,6 +16,7 @@ from k8slab.classroom.grader.intake.assignment_rules import Assignment, read_ass
 from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.cloud_storage import is_address
 from k8slab.classroom.grader.intake.decisions import PathRow
+from k8slab.classroom.grader.intake.drafts import Drafts, described, refuse_drafts
 from k8slab.classroom.grader.intake.identities import LoginRow
 from k8slab.classroom.grader.intake.people import People
 from k8slab.classroom.grader.intake.repository_ids import Named
@@ -81,6 +82,16 @@ class ClassRules(NamedTuple):
     instructions: Instructions
     exercise: str | None
     late: Rule | None
+    drafts: Drafts = {}
+
+    @property
+    def blocked(self) -> dict[str, str]:
+        """The reason for each draft, and for the other exercises of its assignment, whose total would lack it."""
+        return {
+            exercise: described(name, reason)
+            for name, reason in self.drafts.items()
+            for exercise in (self.assignments[name].weights if name in self.assignments else [name])
+        }
 
     def deadline(self, exercise: str) -> Rule | None:
         """Return the late penalty rule of the gradebook's page, the command line, or ``course.toml``, in this order."""
@@ -104,17 +115,19 @@ def class_rules(
     places = [*private, *(Path(place) for place in order.submissions if not is_address(place))]
     hidden = tuple(place.resolve() for place in places)
     rubrics = {name: rubric._replace(private=hidden) for name, rubric in sources.load().items()}
-    of_course = read_assignments(sources.settings, [*rubrics, *sources.unavailable])
+    of_course = read_assignments(sources.settings, [*rubrics, *sources.without_rubric])
     # The course's assignments replace those of the pages that share a name or an exercise with them.
     defined = {*of_course, *(one.name for one in of_course.values())}
     of_pages = {
         exercise: one
         for exercise, one in instructions.assignments.items()
-        if defined.isdisjoint([one.name, *one.weights]) and one.weights.keys() <= rubrics.keys()
+        if defined.isdisjoint([one.name, *one.weights]) and one.weights.keys() <= {*rubrics, *sources.drafts}
     }
     assignments = of_pages | of_course
     parts = [name for name, one in assignments.items() if one.name == order.exercise and one.has_total]
-    for name in filter(None, (*(parts or [order.exercise or ""]), *sorted(needed))):
+    refuse_drafts(parts or [order.exercise or ""], sources.drafts)
+    refuse_drafts([] if rubrics else sources.drafts, sources.drafts)
+    for name in filter(None, (*(parts or [order.exercise or ""]), *sorted(set(needed) - {*sources.drafts}))):
         if name in sources.unavailable:
             raise K8sLabError(NOT_INSTALLED)
         if name not in rubrics:
@@ -122,4 +135,4 @@ def class_rules(
             raise K8sLabError(f"there is no rubric for {name!r}, only for {known}: check --course")
     instructions = replace(instructions, assignments=of_pages)
     exercise = None if parts else order.exercise
-    return ClassRules(rubrics, sources.unavailable, assignments, instructions, exercise, order.late)
+    return ClassRules(rubrics, sources.unavailable, assignments, instructions, exercise, order.late, sources.drafts)

@@ -17,7 +17,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8slab.base import textfile
-from k8slab.classroom.grader.checks.rubric import Rubric, RubricError, load_rubrics
+from k8slab.classroom.grader.checks.rubric import Rubric, RubricError, load_rubrics, read_rubric
+from k8slab.classroom.grader.intake.drafts import Drafts, require_complete
 from k8slab.classroom.grader.intake.python_checks import former_checks, restore_python
 from k8slab.course.exercises import assessment
 from k8slab.course.exercises.check_files import has_checks, load_checks, requirements_in
@@ -43,18 +44,27 @@ class Sources(NamedTuple):
     """The two folders to grade with, and the bundled exercises that lack their hidden checks.
 
     ``settings`` is the folder with the instructor's own ``course.toml``, which may define assignments.
+    ``drafts`` are the instructor's exercises that cannot be graded.
     """
 
     exercises: Path
     rubrics: Path
     unavailable: tuple[str, ...] = ()
     settings: Path | None = None
+    drafts: Drafts = {}
+
+    @property
+    def without_rubric(self) -> list[str]:
+        """The exercises that `load` leaves out. An assignment can have them all the same."""
+        return [*self.unavailable, *self.drafts]
 
     def load(self) -> dict[str, Rubric]:
         """Return the rubrics by exercise. Raises K8sLabError."""
-        if self.unavailable and not (self.rubrics / TABLES).is_file():
-            raise K8sLabError(NOT_INSTALLED)
-        return load_rubrics(self.rubrics, self.exercises)
+        if self.without_rubric and not (self.rubrics / TABLES).is_file():
+            if not self.drafts:
+                raise K8sLabError(NOT_INSTALLED)
+            return {}
+        return load_rubrics(self.rubrics, self.exercises, self.drafts)
 
 
 def installed_solutions() -> Path | None:
@@ -88,15 +98,15 @@ def open_sources(
     Tables that adjust bundled exercises also select them, unless the ``whole`` bundled course is wanted.
     """
     if course:
-        found = read_course(course)
+        found = read_course(course, allow_drafts=True)
         if found.file.parent.name.startswith("."):
             raise K8sLabError(f"{course} is the learners' version, which has no hidden checks: give your course folder")
         folders = {one.name: one.support for lesson in found.lessons for one in lesson.exercises}
         lessons = {one.name: lesson.title for lesson in found.lessons for one in lesson.exercises}
-        if not folders:
+        if not (folders or found.unwritten):
             raise K8sLabError(f"{found.file} lists no exercises")
         with gathered(folders, course / "grading", lessons) as sources:
-            yield sources
+            yield sources._replace(drafts={**sources.drafts, **found.unwritten})
         return
     inline = {one.name: one for one in sorted(exercises.glob("*")) if _needs_no_table(one)} if exercises else {}
     # An exercise in assessment mode needs its released settings next to its checks.
@@ -112,7 +122,8 @@ def open_sources(
         with gathered(listed | inline, rubrics) as sources:
             yield sources
     elif rubrics and (_tables(rubrics) or not read_tables(rubrics, "assignments")):
-        yield Sources(exercises or (bundled_solutions() or content()) / "exercises", rubrics, settings=rubrics)
+        sources = Sources(exercises or (bundled_solutions() or content()) / "exercises", rubrics, settings=rubrics)
+        yield sources._replace(drafts=_drafts_in(sources))
     elif bundled := bundled_solutions():
         yield Sources(exercises or bundled / "exercises", bundled / "grading", settings=rubrics)
     else:
@@ -127,13 +138,31 @@ def open_exercise(exercise: Path, rubrics: Path) -> Iterator[Sources]:
     with gathered({exercise.name: exercise}, rubrics) as sources:
         if sources.unavailable:
             raise K8sLabError(NOT_INSTALLED)
+        if sources.drafts:
+            raise RubricError(sources.drafts[exercise.name])
         yield sources
+
+
+def _drafts_in(sources: Sources) -> dict[str, str]:
+    """Return the drafts among exercises in the five-file form."""
+    is_bundled = sources.rubrics.resolve().parent in (content(), bundled_solutions())
+    drafts = {}
+    for name, table in {} if is_bundled else _tables(sources.rubrics).items():
+        try:
+            require_complete(read_rubric(sources.rubrics / TABLES, sources.exercises, name, table))
+        except (K8sLabError, OSError) as error:
+            drafts[name] = str(error)
+    return drafts
 
 
 def _needs_no_table(exercise: Path) -> bool:
     """Return whether an exercise of the instructor's has its checks in its own folder."""
     has_requirements = release.has_requirement_file(exercise) and (exercise / "exercise.ipynb").is_file()
-    return (has_requirements and not _is_among_bundled(exercise)) or is_one_notebook(exercise)
+    try:
+        return (has_requirements and not _is_among_bundled(exercise)) or is_one_notebook(exercise)
+    except marked_cells.ReleaseError:
+        # `gathered` reports the damaged notebook as a draft.
+        return True
 
 
 def _is_among_bundled(exercise: Path) -> bool:
@@ -158,34 +187,57 @@ def gathered(
     ``rubrics`` is the author's folder of hidden checks. ``lessons`` maps each exercise to the lesson that its feedback
     refers to.
     """
-    own, tables, unavailable = _tables(rubrics), {}, []
+    own, tables, unavailable, drafts = _tables(rubrics), {}, [], {}
     with tempfile.TemporaryDirectory(prefix="k8slab-") as temporary:
         sources = Sources(Path(temporary, "exercises"), Path(temporary, "grading"))
+        sources.exercises.mkdir()
         sources.rubrics.mkdir()
         for name, folder in folders.items():
-            hidden, table = rubrics, own.get(name)
-            path = {key: value for key, value in (table or {}).items() if key in _ADJUSTABLE}
-            if table and (path or assessment.KEY in table):
-                table = {key: value for key, value in table.items() if key not in (assessment.KEY, *path)} or None
             is_bundled = folder.resolve().parent.parent in (content(), bundled_solutions())
-            former = former_checks(name, rubrics, table) if is_bundled else None
-            if folder.resolve().parent == content() / "exercises":
-                bundled = bundled_solutions()
-                if bundled:
-                    folder = bundled / "exercises" / name
-                if table is None and bundled:
-                    hidden, table = bundled / "grading", _tables(bundled / "grading").get(name)
-                elif table is None:
-                    unavailable.append(name)
-                    continue
-            tables[name] = _write(folder, hidden and hidden / name, table, sources, (lessons or {}).get(name)) | path
-            if former:
-                restore_python(sources.exercises / name, former)
-            if rubrics:
-                assessment.write_settings(folder, rubrics, sources.exercises / name)
+            try:
+                table = _gather(name, folder, rubrics, own.get(name), sources, (lessons or {}).get(name))
+                if table is not None and (name in own or not is_bundled):
+                    require_complete(read_rubric(sources.rubrics / TABLES, sources.exercises, name, table))
+            except (K8sLabError, OSError) as error:
+                if is_bundled and name not in own:
+                    raise
+                # The reason must name the author's files, and not their temporary copies.
+                reason = str(error).replace(str(sources.exercises / name), str(folder))
+                drafts[name] = reason.replace(str(sources.rubrics), str(rubrics or "grading"))
+                continue
+            if table is None:
+                unavailable.append(name)
+            else:
+                tables[name] = table
         if tables:
             (sources.rubrics / TABLES).write_text(as_toml(tables), encoding="utf-8")
-        yield sources._replace(unavailable=tuple(unavailable), settings=rubrics)
+        yield sources._replace(unavailable=tuple(unavailable), settings=rubrics, drafts=drafts)
+
+
+def _gather(
+    name: str, folder: Path, rubrics: Path | None, table: dict[str, Any] | None, sources: Sources, lesson: str | None
+) -> dict[str, Any] | None:
+    """Write one exercise, given the author's table. Return its table, or None if its checks are not installed."""
+    hidden = rubrics
+    path = {key: value for key, value in (table or {}).items() if key in _ADJUSTABLE}
+    if table and (path or assessment.KEY in table):
+        table = {key: value for key, value in table.items() if key not in (assessment.KEY, *path)} or None
+    is_bundled = folder.resolve().parent.parent in (content(), bundled_solutions())
+    former = former_checks(name, rubrics, table) if is_bundled else None
+    if folder.resolve().parent == content() / "exercises":
+        bundled = bundled_solutions()
+        if bundled:
+            folder = bundled / "exercises" / name
+        if table is None and bundled:
+            hidden, table = bundled / "grading", _tables(bundled / "grading").get(name)
+        elif table is None:
+            return None
+    written = _write(folder, hidden and hidden / name, table, sources, lesson) | path
+    if former:
+        restore_python(sources.exercises / name, former)
+    if rubrics:
+        assessment.write_settings(folder, rubrics, sources.exercises / name)
+    return written
 
 
 def _write(

@@ -44,11 +44,14 @@ class Cause(StrEnum):
     # The record
     SEVERAL_RESULTS = "several-results"
     LOST_WORK = "lost-work"
+    KEPT_WORK = "kept-work"
     MISSING_PART = "missing-part"
     UNKNOWN_TIME = "unknown-time"
     MANUAL_POINTS = "manual-points"
     CAPPED = "capped"
     UNKNOWN_LEARNER = "unknown-learner"
+    LEFTOVER = "leftover"
+    OLD_CHECKS = "old-checks"
     CHANGED_VERDICT = "changed-verdict"
     MATCHED_BY_NAME = "matched-by-name"
     DRAFT = "draft"
@@ -89,6 +92,7 @@ COMMAND_ADVICE = {
     Cause.UNLISTED_LOGIN: "{text} You can confirm or reject them in identities.csv.",
     Cause.NO_LOGIN: "{text} If a learner had another login, add it to identities.csv.",
     Cause.UNKNOWN_TIME: "{text} For Moodle, give the grading worksheet with --roster; otherwise use by-hand.csv.",
+    Cause.KEPT_WORK: "{text} To remove it, run `k8slab leftovers` with --remove-work.",
     Cause.CAPPED: "{text} (--unlimited-points allows it)",
     Cause.UNKNOWN_LEARNER: "{text}; copy the ID from grades.csv",
     Cause.COLUMN: "{text} with --column",

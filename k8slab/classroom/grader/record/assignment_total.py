@@ -25,7 +25,12 @@ def total_of(assignment: Assignment, parts: Mapping[str, Result], outlines: Mapp
         _test(name, outlines[name].title, parts.get(name), weight or outlines[name].points)
         for name, weight in assignment.weights.items()
     ]
-    return _total(assignment, [parts[name] for name in assignment.weights if name in parts], tests)
+    total = _total(assignment, [parts[name] for name in assignment.weights if name in parts], tests)
+    # A draft's submissions are not graded, so a missing result does not show that the learner has handed in nothing.
+    absent = [name for name in assignment.weights if name not in parts or parts[name].verdict == NOT_SUBMITTED]
+    if drafts := [outlines[name].draft for name in absent if outlines[name].draft]:
+        total.verdict, total.message = UNDECIDED, ". ".join(drafts)
+    return total
 
 
 def _test(name: str, title: str, part: Result | None, weight: float) -> dict[str, Any]:
@@ -68,7 +73,7 @@ def incomplete(marks: Iterable[Result]) -> Iterator[GradingWarning]:
     """Yield a warning for each exercise that is missing from some totals."""
     absent = defaultdict(list)
     for one in marks:
-        for test in one.tests if one.parts and one.verdict != NOT_SUBMITTED else ():
+        for test in one.tests if one.parts and one.verdict not in (NOT_SUBMITTED, UNDECIDED) else ():
             if test["output"] == MISSING:
                 absent[one.exercise, test["name"]].append(one)
     for (assignment, exercise), some in absent.items():

@@ -107,6 +107,9 @@ def unsettled(mark: Result, stored: StoredResult | None, rows: Sequence[ManualRo
     if stored and stored.is_draft:
         text = f"The work on {mark.exercise} is a draft, which the learner has not submitted in Moodle"
         yield Concern(about(mark, Cause.DRAFT, text), _digest("draft", mark.exercise, mark.submission_sha256))
+    if stored and stored.missed_checks:
+        text = f"The work on {mark.exercise} is from an earlier download, so the changed checks have not run on it"
+        yield Concern(about(mark, Cause.OLD_CHECKS, text), _digest("old", mark.exercise, stored.missed_checks))
     if mark.doubt:
         yield Concern(about(mark, Cause.LOGIN_DOUBT, mark.doubt))
     if mark.verdict in (UNDECIDED, "error"):

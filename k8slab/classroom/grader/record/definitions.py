@@ -8,6 +8,7 @@ from typing import Any
 
 from k8slab.classroom.grader.checks.rubric import Outline
 from k8slab.classroom.grader.intake.assignment_rules import Assignment
+from k8slab.classroom.grader.intake.drafts import Drafts, described
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key, Kind
 from k8slab.classroom.grader.record.values import Definition
@@ -54,11 +55,16 @@ def outline_of(book: Gradebook, exercise: str) -> Outline:
 
 
 def follow_course(
-    book: Gradebook, assignments: Mapping[str, Assignment], outlines: Mapping[str, Outline], covered: Collection[str]
+    book: Gradebook,
+    assignments: Mapping[str, Assignment],
+    outlines: Mapping[str, Outline],
+    covered: Collection[str],
+    drafts: Drafts | None = None,
 ) -> None:
     """Copy the outlines and the assignments of a course, which replace all others that share an exercise or a name.
 
-    The course's earlier assignments are removed if they have one of the ``covered`` exercises.
+    The course's earlier assignments are removed if they have one of the ``covered`` exercises. The assigned
+    ``drafts`` keep their outlines, so that their marks stay in the totals.
     """
     current = {one.name: Definition(one, values.COURSE) for one in assignments.values()}
     with book.change(values.COURSE, "Read the course's assignments and exercises", is_fixed=True):
@@ -71,6 +77,11 @@ def follow_course(
                     _move_marks(book, old.assignment, successors[0])
         for name, definition in current.items():
             book.put(values.ASSIGNMENT, Key(name), definition)
+        outlines = dict(outlines)
+        assigned = {name for one in read_definitions(book) for name in one.assignment.weights} if drafts else ()
+        for name, reason in (drafts or {}).items():
+            if name in assigned:
+                outlines[name] = (outlines.get(name) or outline_of(book, name))._replace(draft=described(name, reason))
         for name, outline in outlines.items():
             book.put(values.EXERCISE, Key(name), outline)
 

@@ -142,7 +142,7 @@ def _course(batch: Path, results: list[Result]) -> tuple[dict[str, Assignment], 
             outlines[one.exercise] = Outline(one.exercise, checks, criteria)
     with suppress(K8sLabError), open_sources(*batch_options.course_of(batch)) as sources:
         rubrics = sources.load()
-        assignments = read_assignments(sources.settings, [*rubrics, *sources.unavailable])
+        assignments = read_assignments(sources.settings, [*rubrics, *sources.without_rubric])
         outlines |= {name: rubrics[name].outline() for name in {*outlines, *assignments} & rubrics.keys()}
     return assignments, outlines
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 import unicodedata
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple
 
 from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, Result, who
@@ -140,7 +140,11 @@ class ByHand:
             self._warnings.append(about(result, kind, f"{whose} would get {points:g} of {maximum:g} points; {outcome}"))
         return points if self._unlimited else limited
 
-    def warnings(self) -> list[GradingWarning]:
+    def without_check(self) -> list[ManualRow]:
+        """Return the rows for a check that none of the results so far has had."""
+        return [one for one in self.rows if one.check and one not in self._used]
+
+    def warnings(self, but: Collection[ManualRow] = ()) -> list[GradingWarning]:
         """Return a warning for each row that had no effect, or not the effect that it asks for."""
         unused = [
             one.warning(
@@ -148,7 +152,7 @@ class ByHand:
                 f"in {one.assignment or 'any assignment'}"
             )
             for one in self.rows
-            if one not in self._used
+            if one not in self._used and one not in but
         ]
         return sorted({one.text: one for one in self._warnings}.values(), key=lambda one: one.text) + unused
 

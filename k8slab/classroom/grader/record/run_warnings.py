@@ -9,6 +9,7 @@ from k8slab.classroom.grader.intake.proposal_texts import proposal_warnings
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.classroom.grader.record.assignment_total import incomplete
+from k8slab.classroom.grader.record.kept_work import kept_warnings
 from k8slab.classroom.grader.record.lateness import unknown_times
 from k8slab.classroom.grader.record.manual_points import PLACE
 from k8slab.classroom.grader.record.standings import Standing, Standings
@@ -38,6 +39,8 @@ def warnings_of(standings: Standings, everyone: Sequence[Standing]) -> list[Grad
     found += proposal_warnings(standings.proposals, standings.names)
     texts = (text for run in runs for text in run.texts if not text.startswith(_COMPUTED))
     found += [GradingWarning(Cause.OTHER, without_advice(text)) for text in texts]
+    kept = (one for key, one in standings.results.items() if one.is_kept and key.learner not in standings.withdrawn)
+    found += kept_warnings(kept)
     found += incomplete(one.result for one in everyone if one.result)
     if standings.late:
         if stale := dict.fromkeys(key.learner for key, one in standings.results.items() if one.has_old_time):

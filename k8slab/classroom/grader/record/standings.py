@@ -20,6 +20,7 @@ from k8slab.classroom.grader.record import attention, resubmissions, tables, val
 from k8slab.classroom.grader.record.attention import Concern
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.excuses import read_excused
+from k8slab.classroom.grader.record.leftovers import Leftover, find_leftovers
 from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
 from k8slab.classroom.grader.record.people import merged_ids, read_proposals
@@ -65,6 +66,7 @@ class Standing:
     concerns: list[Concern] = field(default_factory=list)
     state: str = MISSING
     digest: str = ""
+    leftovers: list[Leftover] = field(default_factory=list)
 
     @property
     def is_late(self) -> bool:
@@ -229,7 +231,7 @@ class Standings:
         result = next(iter(results.values()), None)
         if results and self.assignment.has_total:
             result = total_mark(results, self.rules, by_hand)
-        warnings = by_hand.warnings() if rows else []
+        warnings = by_hand.warnings(but=by_hand.without_check()) if rows else []
         published = self._published.get(Key(self.assignment.name, learner))
         standing = Standing(learner, self.names.get(learner, ""), parts, result, published, warnings)
         standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
@@ -238,6 +240,9 @@ class Standings:
             return standing
         if not any(part.needs_grading for part in parts):
             accepted = self._accepted.get(learner, ())
+            # A row without an assignment may be for a check in another assignment of its batch.
+            unused = [row for row in by_hand.without_check() if row.assignment or self._is_whole_batch]
+            standing.leftovers = find_leftovers(self._book, unused, results, self.outlines, accepted)
             standing.concerns = [
                 one
                 for one in self._concerns(standing, by_hand)
@@ -257,7 +262,10 @@ class Standings:
         for part in one.parts:
             if part.result:
                 yield from attention.unsettled(part.result, part.stored, by_hand.rows_for(part.result))
-        for row in (row for row in by_hand.rows if row.points is not None):
+            if one.result and not part.stored and (draft := self.outlines[part.exercise].draft):
+                yield Concern(GradingWarning(Cause.NOT_GRADED, draft, (one.learner,)))
+        yield from (Concern(leftover.warning) for leftover in one.leftovers)
+        for row in (row for row in by_hand.rows if row.points is not None and row not in by_hand.without_check()):
             key = Key(row.assignment, one.learner, row.check)
             if before := self._verdict_at_entry(one, row, key):
                 yield from attention.changed_verdict(row, self._title(key), before, self.verdict(one, key))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 import msgspec
 
@@ -13,52 +13,68 @@ from k8slab.classroom.grader.lms.identifiers import are_different
 from k8slab.classroom.grader.model.result import Result, named, preference, who
 from k8slab.classroom.grader.model.submission import as_id
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
-from k8slab.classroom.grader.record import merging, proposals, resubmissions, table_files, tables, values
+from k8slab.classroom.grader.record import kept_work, merging, proposals, resubmissions, table_files, tables, values
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.manual_points import ByHand
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of
-from k8slab.classroom.grader.record.people import add_mentions, put_proposals, remove_learner
+from k8slab.classroom.grader.record.people import add_mentions, put_proposals
 from k8slab.classroom.grader.record.values import Run
 from k8slab.classroom.grader.run.graded_batch import Files, GradedBatch, StoredResult
 
 
 def store(
-    book: Gradebook, batch: GradedBatch, source: str, replaced: Collection[Key] = (), inputs: Sequence[str] = ()
-) -> None:
-    """Store a batch within a change. ``replaced`` are the results that it repeats, and ``inputs`` is as in `Run`."""
+    book: Gradebook,
+    batch: GradedBatch,
+    source: str,
+    replaced: Collection[Key] = (),
+    inputs: Sequence[str] = (),
+    removed: Collection[Key] = (),
+) -> dict[Key, StoredResult]:
+    """Store a batch within a change, and return the results that were kept. ``inputs`` is as in `Run`.
+
+    ``replaced`` are the results that the batch repeats. If it lacks their work they are kept, except those whose files
+    a person may have ``removed``.
+    """
     book.add_files(batch.files)
     results = [one for one in batch.results if one.result.exercise]
     enrolled = {*map(as_id, batch.missing), *(one.result.student for one in results)}
     renamed = add_mentions(book, batch.mentions, enrolled.__contains__).renamed
-    replaced = [key._replace(learner=renamed.get(key.learner, key.learner)) for key in replaced]
+    replaced, removed = (
+        {key._replace(learner=renamed.get(key.learner, key.learner)) for key in keys} for keys in (replaced, removed)
+    )
+    old = book.all(values.RESULT, {*batch.exercises, *(key.subject for key in replaced)})
+    successors = _new_ids([one.result for one in old.values()], [one.result for one in results])
+    repeated = {key: old[key] for key in sorted(replaced) if key in old and key not in successors}
+    missing = kept_work.missing_from(repeated, (one.result for one in results))
     # A learning system leaves a dropout's work out of its next download.
     withdrawn = book.learners(values.WITHDRAWN)
-    replaced = [key for key in replaced if key.learner not in withdrawn]
-    old = book.all(values.RESULT, batch.exercises)
+    kept = {key: one for key, one in missing.items() if key not in removed or key.learner in withdrawn}
+    replaced = {key for key in replaced if key not in kept and key.learner not in withdrawn}
+    results = [one for one in results if Key(one.result.exercise, one.result.student) not in kept]
     new: dict[Key, list[StoredResult]] = defaultdict(list)
     for one in results:
         one.source = source
         new[Key(one.result.exercise, one.result.student)].append(one)
-    _store_learners(book, batch, [one.result for one in old.values()], [one.result for one in results], replaced)
+    _store_learners(
+        book, batch, [one.result for one in old.values()], [one.result for one in results], replaced, successors
+    )
     put_proposals(book, batch.proposals)
     several = _order_by_preference(book, [found for found in new.values() if found[1:]], batch, source)
     for key, found in new.items():
         book.put(values.RESULT, key, resubmissions.newest(found if source == values.PAGE else found[-1:], old.get(key)))
+    for key, one in kept.items():
+        book.put(values.RESULT, key, one)
     if any(one.rank for mentions in batch.mentions for one in mentions):
         merging.merge_empty_rows(book)
     if logins := book.get(values.TABLE, Key(item=table_files.LOGINS)):
         proposals.answer_from_table(book, logins.answers)
     files = Files()
-    # Work that has only changed its owner is not lost.
-    graded = {one.result.submission_sha256 for one in results}
-    gone = [
-        key for key in replaced if key in old and key not in new and old[key].result.submission_sha256 not in graded
-    ]
-    lost = _lost_work(book, gone) if source == values.PAGE else []
+    lost = _lost_work(book, missing.keys() - kept.keys() - new.keys())
     run = Run(list(inputs), [*batch.warnings, *several, *lost], files.add(msgspec.json.encode(batch.report)))
     book.add_files(files)
     for exercise in batch.exercises:
         book.put(values.RUN, Key(exercise, item=source), run)
+    return kept
 
 
 def _lost_work(book: Gradebook, removed: Iterable[Key]) -> list[GradingWarning]:
@@ -66,7 +82,7 @@ def _lost_work(book: Gradebook, removed: Iterable[Key]) -> list[GradingWarning]:
     names = {key.learner: name for key, name in book.all(values.LEARNER).items()}
     learners = sorted({key.learner for key in removed} & names.keys())
     whom = ", ".join(named(names[learner], learner) for learner in learners)
-    text = f"The earlier work of {whom} no longer counts, because the last grading did not find it."
+    text = f"The earlier work of {whom} no longer counts, because its file was removed."
     return [GradingWarning(Cause.LOST_WORK, text, tuple(learners))] if learners else []
 
 
@@ -103,13 +119,17 @@ def _order_by_preference(
 
 
 def _store_learners(
-    book: Gradebook, batch: GradedBatch, old: list[Result], new: list[Result], replaced: Collection[Key]
+    book: Gradebook,
+    batch: GradedBatch,
+    old: list[Result],
+    new: list[Result],
+    replaced: Collection[Key],
+    renamed: Mapping[Key, list[str]],
 ) -> None:
     """Store the learners and their IDs, and remove the results whose learners have gone or have another ID."""
     for one in named_in([*old, *new]):
         if one.name:
             book.put(values.REPOSITORY, Key(one.exercise, item=one.name), one.id)
-    renamed = _new_ids(old, new)
     for key, owners in renamed.items():
         _move_decisions(book, key, owners)
     teachers = {key.item for key in book.keys(values.NO_LEARNER)}
@@ -118,13 +138,7 @@ def _store_learners(
     removed = sorted({*replaced, *renamed} - {Key(one.exercise, one.student) for one in new})
     for key in removed:
         book.put(values.RESULT, key, None)
-    for learner in sorted({key.learner for key in removed} - learners.keys()):
-        if not book.all(values.RESULT, learner=learner):
-            person = book.get(values.PERSON, Key(learner=learner))
-            causes = {kind for kind, _ in book.changed_with(values.LEARNER, Key(learner=learner))}
-            # A learner whom a list or the instructor has added stays in the class without their work.
-            if not (person and person.rank) and values.RESULT.name in causes:
-                remove_learner(book, learner)
+    kept_work.remove_without_work(book, {key.learner for key in removed} - learners.keys())
     for learner, name in learners.items():
         book.put(values.NO_LEARNER, Key(item=learner), None)
         book.put(values.LEARNER, Key(learner=learner), name or book.get(values.LEARNER, Key(learner=learner)) or "")

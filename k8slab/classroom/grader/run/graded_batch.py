@@ -41,6 +41,9 @@ class StoredResult(Struct, omit_defaults=True):
     ``has_old_time`` means that the work has changed while its submission time has not. ``unread`` has the files
     that may be the work of a learner who got no points. ``scores_with_login`` has the checks' scores with a login that
     is in doubt. ``own_id``, ``matched_name``, ``is_draft`` and ``is_unlisted`` are as in `RawSubmission`.
+
+    ``is_kept`` means that the downloads no longer have this work, so it cannot be graded again. If the checks have
+    changed since it was graded, ``missed_checks`` is the digest of the present ones.
     """
 
     result: Result
@@ -60,6 +63,8 @@ class StoredResult(Struct, omit_defaults=True):
     is_unlisted: bool = False
     unread: list[str] = []
     scores_with_login: dict[str, float] = {}
+    is_kept: bool = False
+    missed_checks: str = ""
 
     @property
     def time(self) -> datetime | None:
