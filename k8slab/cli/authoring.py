@@ -173,8 +173,14 @@ def _check_course(arguments: argparse.Namespace) -> int:
 
 def _release_course(arguments: argparse.Namespace) -> int:
     from k8slab.course.publishing.handout import release_course
+    from k8slab.course.structure.author_copy import withheld_note
+    from k8slab.course.structure.syllabus import read_course
 
-    release_course(None if arguments.bundled else arguments.course, arguments.out)
+    source = None if arguments.bundled else arguments.course
+    release_course(source, arguments.out)
+    for exercise in (one for lesson in read_course(source).lessons for one in lesson.exercises):
+        if note := withheld_note(exercise.support):
+            say(f"note: {exercise.name}: {note}")
     say(f"Wrote the learners' version to {arguments.out}. Learners open it with: k8slab lab --course {arguments.out}")
     return 0
 
@@ -288,19 +294,31 @@ def _release_starter(exercise: Path, rubrics: Path, arguments: argparse.Namespac
 
 
 def _release_handout(exercise: Path, rubrics: Path, arguments: argparse.Namespace) -> int:
+    from k8slab.base import storage
     from k8slab.classroom.grader.authoring.extra_time import add_extra_time, extra_minutes
     from k8slab.course.exercises.assessment import released_settings, write_settings
+    from k8slab.course.publishing.folder import fingerprint
     from k8slab.course.publishing.handout import write_handout, write_translated_handout
 
     # Invalid settings must stop the release before it writes a handout without them.
     released_settings(exercise, rubrics)
     extra = extra_minutes(exercise, rubrics, arguments.roster, say)
-    if (kept := arguments.out / exercise.resolve().name / "exercise.ipynb").exists():
-        say(f"warning: kept {kept}, which may be a learner's work. Delete it to get the current version.")
-    if arguments.language == "en":
-        notebook = write_handout(exercise, arguments.out)
-    else:
-        notebook = write_translated_handout(exercise, arguments.out, arguments.language)
+
+    def write(out: Path) -> Path:
+        if arguments.language == "en":
+            return write_handout(exercise, out)
+        return write_translated_handout(exercise, out, arguments.language)
+
+    kept = arguments.out / exercise.resolve().name / "exercise.ipynb"
+    if kept.exists() and kept.parent.resolve() != exercise.resolve():
+        # An outdated task beside the current checks would cost learners points.
+        with storage.scratch_folder() as scratch:
+            if fingerprint(write(scratch).read_bytes(), ".ipynb") != fingerprint(kept.read_bytes(), ".ipynb"):
+                raise K8sLabError(
+                    f"{kept} is not the current version, and may be a learner's work: delete it, or choose another "
+                    "folder with --out"
+                )
+    notebook = write(arguments.out)
     write_settings(exercise, rubrics, notebook.parent)
     add_extra_time(notebook.parent, extra)
     say(f"wrote {notebook}")

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Any
 
 from k8slab.course.structure.marked_cells import (
     BEGIN,
     END,
+    HIDDEN,
     INSTRUCTOR,
     MARKER,
     is_recorded,
     kind_of_checks,
     read_notebook,
+    replace_solution,
     solution_spans,
 )
+from k8slab.course.structure.private_files import looks_private
 
 #: The key of a notebook's `k8slab` metadata that marks the author's copy of an exercise. A release removes it.
 AUTHOR = "author"
@@ -23,6 +26,8 @@ AUTHOR = "author"
 GIVEN = frozenset({"setup", "task", "check", "starter"})
 
 _EXERCISE_FILES = ("exercise.ipynb", "checks.yaml", "checks.py", "scenario.py", "own.py", "task.md", "assessment.json")
+_GIVEN_FILES = ("checks.py", "scenario.py", "own.py", "task.md")
+_TOOL_FOLDERS = frozenset({".ipynb_checkpoints", "__pycache__"})
 _EXERCISE_CALLS = re.compile(r"(?:\s*exercise\.(?:check|task|hint|rehearse|hand_in)\(.*\))+\s*")
 _PROPOSE_CALL = re.compile(r"^exercise\.propose\(\).*\n?", re.M)
 
@@ -87,19 +92,49 @@ def solution_files(exercise: Path) -> list[str]:
             solution.append(source)
         elif not kind_of_checks(cell):
             given.append(source)
-    found = []
-    for path in sorted(filter(Path.is_file, exercise.rglob("*"))):
-        name = path.relative_to(exercise).as_posix()
-        mention = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w-]|\.\w)")
-        is_used = any(map(mention.search, solution)) and not any(map(mention.search, given))
-        if is_used and name not in _EXERCISE_FILES:
-            found.append(name)
-    return found
+    return [name for name in _extra_files(exercise) if _is_named(name, solution) and not _is_named(name, given)]
+
+
+def private_files(exercise: Path) -> list[str]:
+    """Return the paths of the files beside any exercise that learners do not get, although grading may use them.
+
+    These are the `solution_files`, and the files that look private or that only a solution names. A file is not private
+    if something that learners get names it.
+    """
+    names = _extra_files(exercise) if (exercise / "exercise.ipynb").is_file() else []
+    if not names:
+        return []
+    given = [(exercise / name).read_text("utf-8", "replace") for name in _GIVEN_FILES if (exercise / name).is_file()]
+    solution = []
+    for cell in without_author_records(read_notebook(exercise / "exercise.ipynb"))["cells"]:
+        source = "".join(cell["source"])
+        if is_recorded(cell) or INSTRUCTOR in cell.get("metadata", {}).get("tags", ()):
+            solution.append(source)
+        elif kind_of_checks(cell) != HIDDEN:
+            solution += [source[start:end] for start, end in solution_spans(source)]
+            given.append(replace_solution(source, "") if solution_spans(source) else source)
+    found = set(solution_files(exercise))
+    for name in (name for name in names if not _is_named(name, given)):
+        text = (exercise / name).read_text("utf-8", "replace")
+        if _is_named(name, solution) or looks_private(PurePosixPath(name), text, solution):
+            found.add(name)
+    return sorted(found)
+
+
+def _extra_files(exercise: Path) -> list[str]:
+    """Return the paths of an exercise's files, without k8slab's own, the catalogues and the folders of tools."""
+    paths = (path.relative_to(exercise) for path in sorted(exercise.rglob("*")) if path.is_file())
+    names = (path.as_posix() for path in paths if path.suffix != ".po" and _TOOL_FOLDERS.isdisjoint(path.parts))
+    return [name for name in names if name not in _EXERCISE_FILES]
+
+
+def _is_named(name: str, texts: list[str]) -> bool:
+    mention = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w-]|\.\w)")
+    return any(map(mention.search, texts))
 
 
 def withheld_note(exercise: Path) -> str:
-    """Return a note for the author that names the `solution_files`, or "" if there are none."""
-    names = ", ".join(solution_files(exercise))
-    return (
-        names and f"Learners do not get these files of your solution: {names}. To hand one out, link to it in the task."
-    )
+    """Return a note for the author that names the `private_files`, or "" if there are none."""
+    names = ", ".join(private_files(exercise))
+    advice = "To hand one out, link to it in the task."
+    return names and f"Learners do not get these files, which may show your solution: {names}. {advice}"

@@ -12,6 +12,7 @@ from k8slab.base.kubernetes_version import GIT_VERSION
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.moved import forward
 from k8slab.course.structure.author_copy import (
+    private_files,
     solution_files,
     with_marked_solution,
     without_author_records,
@@ -215,11 +216,15 @@ def has_requirement_file(folder: Path) -> bool:
     return bool(_REQUIREMENT_FIELD.search(text)) or not (folder / "checks.py").is_file()
 
 
-def withheld_files(exercise: Path) -> list[str]:
-    """Return the paths that learners must not get: the `solution_files`, and backups of a `checks.yaml`."""
+def withheld_files(exercise: Path, *, for_grading: bool = False) -> list[str]:
+    """Return the paths that learners must not get: the `private_files`, and backups of a `checks.yaml`.
+
+    The grader's copy lacks only the `solution_files` and the backups, because hidden checks may read the others.
+    """
     paths = sorted(exercise.rglob("*")) if has_requirement_file(exercise) else []
     copies = [path for path in paths if path.is_file() and hidden_requirements.is_copy(path, exercise)]
-    return [*solution_files(exercise), *(path.relative_to(exercise).as_posix() for path in copies)]
+    own = solution_files(exercise) if for_grading else private_files(exercise)
+    return [*own, *(path.relative_to(exercise).as_posix() for path in copies)]
 
 
 def public_files(exercise: Path) -> dict[str, bytes]:
@@ -237,9 +242,9 @@ def setup_cells(exercise: Path) -> list[dict[str, Any]]:
     return [cell for cell in code if cell is code[0] or "setup" in cell.get("metadata", {}).get("tags", ())]
 
 
-def copy_extras(exercise: Path, folder: Path) -> None:
+def copy_extras(exercise: Path, folder: Path, *, for_grading: bool = False) -> None:
     """Copy an exercise's public checks and support files, but no notebooks, to the learner's folder."""
-    withheld = withheld_files(exercise)
+    withheld = withheld_files(exercise, for_grading=for_grading)
     for extra in sorted(path for path in exercise.iterdir() if path.name not in withheld):
         # Another notebook may be a backup with the solution.
         if extra.is_file() and extra.suffix != ".ipynb" and not extra.name.startswith("."):

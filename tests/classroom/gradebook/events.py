@@ -52,6 +52,8 @@ class Assignment:
     decisions: dict[str, str] = field(default_factory=dict)
     #: The checks' score when each learner's total was adjusted.
     seen: dict[str, int | None] = field(default_factory=dict)
+    #: The version for which each learner's criterion was marked.
+    read: dict[str, Version] = field(default_factory=dict)
 
     @property
     def points(self):
@@ -81,7 +83,8 @@ class Assignment:
         last_day = self.extensions.get(learner, DUE_DAY)
         days = max(0, version.day - (last_day or DUE_DAY))
         criterion = self.manual.get((learner, "why"))
-        if not self.is_checked(learner) or (self.has_criterion and not criterion) or self.needs_review(learner):
+        is_unread = self.has_criterion and self.read.get(learner) != version
+        if not self.is_checked(learner) or is_unread or self.needs_review(learner):
             return Expected("undecided", days > 0)
         earned = self.score(learner) + (criterion.points if criterion else 0)
         penalty = min(days / 10, 0.5) if last_day else 0
@@ -155,7 +158,11 @@ def _set_adjustment(assignment, learner, manual):
 def _mark_criterion(assignment, chance):
     learners = list(filter(assignment.is_checked, LEARNERS))
     learner = chance.choice([one for one in learners if (one, "why") not in assignment.manual] or learners)
-    assignment.manual[learner, "why"] = Manual(chance.choice((0, 1.5, CRITERION)), chance.choice(("", "Say more")))
+    manual = Manual(chance.choice((0, 1.5, CRITERION)), chance.choice(("", "Say more")))
+    before = assignment.manual.get((learner, "why"))
+    # The same points again are no change, and so show no new look at the work.
+    if before is None or before.points != manual.points:
+        assignment.manual[learner, "why"], assignment.read[learner] = manual, assignment.versions[learner]
     return "mark", learner, "why"
 
 

@@ -21,6 +21,7 @@ from tests.classroom.gradebook.quick_grading import QuickInstructor, answer, ins
 from tests.classroom.grader.proposal.authoring import write_exercise
 
 CHECKS = "right:\n  title: It is 350\n  points: 10\n  checks:\n  - {answer: seconds, is: 350}\n"
+PYTHON = "from k8slab.course import check\n@check('One', points=1)\ndef one(case): pass\n"
 #: The files of a draft, or None for those that are missing, with a part of the reason.
 DRAFTS = {
     "no checks": ({"checks.yaml": None}, "k8slab exercise propose"),
@@ -31,6 +32,8 @@ DRAFTS = {
     "broken scenario": ({"scenario.py": "import nothing_like_this"}, "scenario.py does not load"),
     "empty scenario": ({"scenario.py": ""}, "defines no function"),
     "broken values": ({"own.py": "1 / 0"}, "own.py does not load"),
+    "checks of one name": ({"checks.py": PYTHON + PYTHON}, "are named `one`"),
+    "misplaced checks": ({"../../grading/new/checks.yaml": CHECKS}, "would not run"),
     "damaged notebook": ({"exercise.ipynb": "{"}, "is not a notebook"),
     "no notebook": ({"exercise.ipynb": None}, "k8slab exercise new new"),
 }
@@ -48,6 +51,7 @@ def course(tmp_path):
 def spoil(course, kind="no checks"):
     for name, text in DRAFTS[kind][0].items():
         path = course / "exercises/new" / name
+        path.parent.mkdir(parents=True, exist_ok=True)
         path.unlink() if text is None else path.write_text(text)
 
 
@@ -79,9 +83,7 @@ def test_a_folder_of_hidden_checks_can_have_a_draft(course):
     shutil.rmtree(course / "exercises/new")
     (course / "exercises/old/checks.yaml").rename(course / "checks.yaml")
     (course / "grading/old").mkdir(parents=True)
-    (course / "grading/old/checks.py").write_text(
-        "from k8slab.course import check\n@check('One', points=1)\ndef one(case): pass\n"
-    )
+    (course / "grading/old/checks.py").write_text(PYTHON)
     (course / "grading/course.toml").write_text("[exercises.old]\n[exercises.new]\n")
     with open_sources(None, course / "exercises", course / "grading") as sources:
         assert list(sources.load()) == ["old"] and "has no checks" in sources.drafts["new"]

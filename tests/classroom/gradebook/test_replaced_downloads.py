@@ -6,7 +6,7 @@ from k8slab.classroom.grader.commands import batch
 from k8slab.classroom.grader.record.earlier_batches import read_all
 from k8slab.classroom.grader.run import grade
 from k8slab.cli import main
-from tests.classroom.gradebook.classes import NAME, Instructor
+from tests.classroom.gradebook.classes import NAME, Instructor, write_course
 from tests.classroom.gradebook.quick_grading import answer, instructor_at, zipped  # noqa: F401
 
 BOTH = {"a": "5 unpublished", "b": "7 unpublished"}
@@ -104,3 +104,19 @@ def test_the_commands_keep_the_work_too(you, tmp_path, monkeypatch, capsys):
     run("leftovers", "grades", "--learner=b", "--remove-work")
     run("regrade", "grades")
     assert scores() == {"a": 5, "c": 1} and list(you.marks()) == ["a", "c"]
+
+
+def test_no_mark_is_published_while_a_download_is_not_graded(marked):
+    marked.drop("work.zip", download(a=9, b=4))
+    marked.publish()
+    assert set(marked.marks().values()) == {"not graded"}
+
+
+def test_points_for_a_criterion_wait_when_other_work_arrives(you, tmp_path):
+    write_course(tmp_path, "criteria.why = { title = 'Says why', points = 2 }\n")
+    you.drop("work.zip", download(a=4, b=4))
+    you.grade()
+    you.mark("a", 2, check="why"), you.mark("b", 2, check="why")
+    you.drop("work.zip", download(a=5, b=4))
+    you.grade()
+    assert you.marks() == {"a": "undecided", "b": "6 unpublished"} and "the work has changed" in you.get("publish")

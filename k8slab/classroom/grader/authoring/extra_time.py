@@ -27,7 +27,7 @@ def extra_minutes(
 ) -> dict[str, int]:
     """Return the extra minutes for each login of the learners who have extra time, and list them with ``say``.
 
-    Raises K8sLabError if there are rosters, but the exercise is not an exam in assessment mode.
+    Raises K8sLabError if there are rosters, but they give no extra time or the exercise is no exam in assessment mode.
     """
     if not rosters:
         return {}
@@ -42,7 +42,10 @@ def extra_minutes(
             say(f"{learner.name or learner.id} has {minutes} minutes with the login {' or '.join(logins)}")
             extra |= logins
     if not extra:
-        say(f"warning: the roster gives no learner extra time in {name}. Its column must have the title `extra time`")
+        raise K8sLabError(
+            f"the roster gives no learner extra time in {name}: give its column the title `extra time`, or leave out "
+            "--roster"
+        )
     return extra
 
 

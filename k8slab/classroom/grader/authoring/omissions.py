@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import ast
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from k8slab.classroom.grader.checks.messages import Limit
 from k8slab.classroom.grader.checks.rubric import Rubric
+from k8slab.classroom.grader.intake.drafts import repeated_checks
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.run.grade import Omissions
 from k8slab.course.checks.left_out import Reason
@@ -104,10 +102,5 @@ def unread_answers(notebook: dict[str, Any], rubric: Rubric) -> Iterator[str]:
 
 def replaced_checks(path: Path, shown: str) -> Iterator[str]:
     """Describe the checks in a Python file that never run, because a later function has the same name."""
-    with suppress(OSError, SyntaxError, ValueError):
-        functions = [one for one in ast.parse(path.read_bytes()).body if isinstance(one, ast.FunctionDef)]
-        counts = Counter(one.name for one in functions)
-        for one in functions:
-            counts[one.name] -= 1
-            if counts[one.name] and any(ast.unparse(call).startswith("check(") for call in one.decorator_list):
-                yield f"Two of the {shown} checks are named `{one.name}`, so the first never runs. Rename one."
+    for name in repeated_checks(path):
+        yield f"Two of the {shown} checks are named `{name}`, so the first never runs. Rename one."

@@ -57,9 +57,7 @@ def skipped_samples(exercise: Path, rubrics: Path, graded: Path) -> Iterator[str
                 f"Copy the exercise and its checks into your course."
             )
         elif _has_samples(path) and not (path.name in _FIELDS and path.read_bytes() in copies):
-            text = f"The samples in {path} were not graded. Put them into {folder / RIGHT_FILE} or {folder / FILE}."
-            is_released = path.parent.resolve() == exercise.resolve()
-            yield text + (" Learners get the files in the exercise's folder." if is_released else "")
+            yield f"The samples in {path} were not graded. Put them into {folder / RIGHT_FILE} or {folder / FILE}."
     for path in sorted(folder.glob("*.ipynb")):
         yield f"The notebook {path} was not graded. Put its answers into {RIGHT_FILE} or {FILE}."
 

@@ -121,8 +121,6 @@ def _warnings(notebooks: dict[str, Any], exercise: Path, rubric: Rubric) -> Iter
     yield from missing_fields(reference, rubric.answers)
     yield from omissions.unread_answers(reference, rubric)
     yield from omissions.replaced_checks(exercise / "checks.py", "public")
-    if rubric.folder.resolve() != exercise:
-        yield from omissions.replaced_checks(rubric.folder / "checks.py", "hidden")
     for name, notebook in notebooks.items():
         if name not in ("reference", "untouched") and _code(notebook) == _code(reference):
             yield f"The sample {name} changes no code, so the reference was graded in its place. Give it an `answer`."

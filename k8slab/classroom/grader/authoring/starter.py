@@ -74,7 +74,8 @@ def _write(sources: Sources, out: Path, is_bundled: bool) -> tuple[Path, list[st
     command = "k8slab check"
     if not is_bundled or assessment_of(exercise):
         command += f" --exercise {shlex.quote(f'{CHECKS_FOLDER}/{name}')}"
-        files |= {f"{CHECKS_FOLDER}/{name}/{file}": data for file, data in release.public_files(exercise).items()}
+        public, withheld = release.public_files(exercise), release.withheld_files(exercise)
+        files |= {f"{CHECKS_FOLDER}/{name}/{file}": data for file, data in public.items() if file not in withheld}
         if rubric.accepts_files:
             # The requirements are checked on the cluster that these cells create.
             setup = {"cells": release.setup_cells(exercise), "metadata": {}, "nbformat": 4, "nbformat_minor": 5}

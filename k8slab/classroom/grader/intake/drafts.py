@@ -5,14 +5,19 @@ A draft stops only its own assignment. Its submissions get no result, so that no
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Mapping
+import ast
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
 
 from k8slab.classroom.grader.checks.rubric import Rubric, RubricError
 from k8slab.classroom.grader.intake.handin import RawSubmissions
 from k8slab.classroom.grader.model.warning import Cause, GradingWarning
 from k8slab.course.checks.prepared import scenario_of
 from k8slab.course.exercises.learner_values import own_values
+from k8slab.course.structure.release import REQUIREMENTS
 from k8slab.errors import K8sLabError
 
 #: The reason why each draft cannot be graded, by its name.
@@ -24,6 +29,8 @@ def require_complete(rubric: Rubric) -> None:
     own = own_values(rubric.public, "") if rubric.public else {}
     if not rubric.outline().points:
         raise RubricError(f"{rubric.exercise} has no check with points: give points to at least one")
+    if name := next(repeated_checks(rubric.folder / "checks.py"), ""):
+        raise RubricError(f"two checks of {rubric.exercise} are named `{name}`, so the first would not run: rename one")
     if rubric.public is None or not (rubric.public / "scenario.py").is_file():
         return
     path, scenario = rubric.public / "scenario.py", scenario_of(rubric.public, own)
@@ -35,6 +42,27 @@ def require_complete(rubric: Rubric) -> None:
         raise RubricError(f"{path} does not load: {type(error).__name__}: {error}") from error
     if not callable(namespace.get("scenario")):
         raise RubricError(f"{path} defines no function `scenario(seed)`: add it, or delete the file")
+
+
+def repeated_checks(path: Path) -> Iterator[str]:
+    """Yield the names of the checks in a Python file that never run, because a later function has the same name."""
+    with suppress(OSError, SyntaxError, ValueError):
+        functions = [one for one in ast.parse(path.read_bytes()).body if isinstance(one, ast.FunctionDef)]
+        counts = Counter(one.name for one in functions)
+        for one in functions:
+            counts[one.name] -= 1
+            if counts[one.name] and any(ast.unparse(call).startswith("check(") for call in one.decorator_list):
+                yield one.name
+
+
+def refuse_misplaced_requirements(hidden: Path, exercise: Path) -> None:
+    """Raise RubricError if an exercise's folder of hidden checks has requirements, which would give no points there."""
+    for path in (hidden / REQUIREMENTS, hidden / "checks.yml"):
+        if path.is_file() and re.search(rb"\btitle\W?:(?s:.*)\bchecks\W?:", path.read_bytes()):
+            raise RubricError(
+                f"the requirements in {path} would not run: move them to {exercise / REQUIREMENTS}, with "
+                "`hidden: true` for those that learners must not get"
+            )
 
 
 def described(name: str, reason: str) -> str:

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 from k8slab.base import textfile
 from k8slab.classroom.grader.checks.rubric import Rubric, RubricError, load_rubrics, read_rubric
-from k8slab.classroom.grader.intake.drafts import Drafts, require_complete
+from k8slab.classroom.grader.intake.drafts import Drafts, refuse_misplaced_requirements, require_complete
 from k8slab.classroom.grader.intake.python_checks import former_checks, restore_python
 from k8slab.course.exercises import assessment
 from k8slab.course.exercises.check_files import has_checks, load_checks, requirements_in
@@ -251,12 +251,13 @@ def _write(
     about |= {"lesson": lesson} if lesson else {}
     cells = [cell for cell in notebook["cells"] if not marked_cells.kind_of_checks(cell)]
     release.write_notebook({**notebook, "cells": cells}, sources.exercises / name / "exercise.ipynb")
-    release.copy_extras(exercise, sources.exercises / name)
+    release.copy_extras(exercise, sources.exercises / name, for_grading=True)
     if has_requirements := release.has_requirement_file(exercise):
         # An error must name the author's file, and not its temporary copy.
         requirements_in(exercise)
         shutil.copyfile(exercise / release.REQUIREMENTS, sources.exercises / name / release.REQUIREMENTS)
     if hidden and hidden.is_dir():
+        refuse_misplaced_requirements(hidden, exercise)
         shutil.copytree(hidden, sources.rubrics / name, ignore=shutil.ignore_patterns("__pycache__"))
     if len(cells) == len(notebook["cells"]) and not has_requirements:
         if table is None:

@@ -56,14 +56,14 @@ def same_message(test: Mapping[str, Any]) -> str:
 def verdict_of(results: Results, outlines: Mapping[str, Outline], subject: str, check: str) -> str:
     """Return what manual points for a check, or else for an exercise or assignment, are given in view of.
 
-    The text is for people. A digest of a failed check's message follows it, after a `#`.
+    The text is for people. After a `#` follows a digest of a failed check's message, or for a criterion of the work.
     """
     exercises = [name for name in results if name.casefold() == subject.casefold()] or list(results)
     found = [stored.result for name in exercises if (stored := results[name])]
     if not check:
         return " and ".join(map(_summary, found)) or "no submission"
     if criterion := next((one for name in exercises for one in outlines[name].criteria if check in one[:2]), None):
-        return f"a criterion of {criterion.points:g} points"
+        return f"a criterion of {criterion.points:g} points#{_digest(*(one.submission_sha256 for one in found))}"
     for stored in filter(None, (results[name] for name in exercises)):
         for test in (test for test in stored.result.tests if check in (test["name"], test["title"])):
             # Another release has written the messages of an imported result, so they would always differ.
@@ -93,7 +93,8 @@ def changed_verdict(row: ManualRow, title: str, before: str, now: str) -> Iterat
     if before in (now, new) or (row.check and new.startswith(f"{row.points:g} of ")):
         return
     amount = f"{row.points:g}" if row.check else f"{row.points:+g}"
-    change = "its message has changed" if old == new else f"its verdict has changed from {old} to {new}"
+    detail = "the work" if new.startswith("a criterion") else "its message"
+    change = f"{detail} has changed" if old == new else f"its verdict has changed from {old} to {new}"
     text = f'"{title}" has manual points ({amount}), and {change} since they were given'
     warning = row.warning(text)
     yield Concern(replace(warning, kind=Cause.CHANGED_VERDICT), _digest(row[1], row.check, row.points, now))

@@ -370,6 +370,8 @@ def _state(one: Standing, has_unread_work: bool) -> str:
     if result is None:
         return UNGRADED if has_unread_work else MISSING
     is_current = published and published.digest == one.digest and published.is_for(one.versions)
+    if has_unread_work and not is_current:
+        return UNGRADED
     # A learner who has a mark already keeps it, even if it needs attention.
     if one.concerns and not (is_current and one.can_be_accepted):
         return WAITING
