@@ -110,11 +110,13 @@ def test_a_total_keeps_the_marks_of_a_broken_exercise_and_waits_without_them(cou
     define(course, exercises)
     you = instructor()
     you.store(result("a", 4, exercise="old"), result("a", 5, exercise="new"), result("b", 4, exercise="old"))
+    you.do("", "add-learner", name="", id="c")
     spoil(course, "invalid checks")
-    assert you.marks() == {"a": "9 unpublished", "b": "undecided"} and b"both (20)" in you.get("export")
+    assert you.marks() == {"a": "9 unpublished", "b": "undecided", "c": "not graded"}
+    assert b"both (20)" in you.get("export") and "new is a draft" in you.get("", name="")
     assert "is a draft" in html.unescape(you.get("publish", name="both")).partition("Needs attention")[2]
     (course / "exercises/new/checks.yaml").write_text(CHECKS)
-    assert you.marks() == {"a": "9 unpublished", "b": "4 unpublished"}
+    assert you.marks() == {"a": "9 unpublished", "b": "4 unpublished", "c": "missing"}
 
 
 def test_the_commands_grade_the_rest_and_keep_the_marks_of_a_broken_exercise(course, instructor, monkeypatch, capsys):

@@ -151,8 +151,8 @@ def test_hidden_checks_count_and_else_the_public_ones(course):
     edit(course / EXERCISE, "HIDDEN CHECKS", "PUBLIC CHECKS")
     assert counted() == ("My exercise", ["manifest"], ["accepted", "runs"])
     edit(course / EXERCISE, '"exercise": "my-exercise"', '"exercise": "copied"')
-    with pytest.raises(K8sLabError, match="calls itself 'copied'"):
-        counted()
+    with open_sources(course) as sources:
+        assert "calls itself 'copied'" in sources.drafts["my-exercise"]
 
 
 def test_a_release_replaces_an_earlier_one_but_no_other_work(course, tmp_path, capsys):

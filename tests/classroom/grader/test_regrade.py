@@ -59,10 +59,11 @@ def test_what_a_person_gave_survives(graded):
     table.write_text("assignment;student_id;check;points;comment\n" + rows, encoding="utf-16")
     told = list(regrade(graded))
     assert told[0] == "ada  self-healing  2 -> 1.5 of 2"
-    assert told[-2:] == [
+    assert told[-4:-2] == [
         "2 of 3 grades changed",
         "warning: by-hand.csv, row 5 was not used: ben has no check 'nothing' in any assignment",
     ]
+    assert told[-1].startswith("  ben in self-healing: Left over: 1 manual point in by-hand.csv, row 5")
     assert scores(graded) == {"ada": 1.5, "ben": 0, "cem": 1.5}
     assert "See me &lt;b&gt;" in (graded / "feedback/ben.html").read_text()
     assert "by hand: 1.5 / 2" in (graded / "feedback/cem.html").read_text()

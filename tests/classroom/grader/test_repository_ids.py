@@ -124,7 +124,7 @@ def test_recorded_ids_stay_and_rows_with_the_other_ids_count(room, own, other):
 
     shutil.rmtree("in/shop-bo")
     write(Path(), {"list.csv": f"login,extension\n{other}ada,2 days\n{other}bo,\n"})
-    assert grade(rosters=[Path("list.csv")]) == {f"{own}ada": 0.5}
+    assert grade(rosters=[Path("list.csv")]) == {f"{own}ada": 0.5, f"{own}bo": 0}
     assert read_all(Path("grades"))[0].origin.terms.extensions == ("+2",)
     assert next(regrade(Path("grades"))) == "no grades changed"
     assert list(instructor().marks()) == [f"{own}ada", f"{own}bo"]

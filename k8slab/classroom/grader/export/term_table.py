@@ -123,6 +123,8 @@ def cell_of(one: Standing) -> Cell:
         and not late.days_late(datetime.fromtimestamp(time.time(), UTC))
     ):
         return Cell(NOT_DUE)
+    if one.state == states.MISSING and any(part.awaits_checks for part in one.parts):
+        return Cell(states.UNGRADED)
     grade = one.grade
     return Cell(one.state, grade.score if grade else None, one.is_late)
 

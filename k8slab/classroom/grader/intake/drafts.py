@@ -67,13 +67,13 @@ def refuse_misplaced_requirements(hidden: Path, exercise: Path) -> None:
 
 def described(name: str, reason: str) -> str:
     """Return the sentence, without its full stop, which says that an exercise is a draft."""
-    return f"{name} is a draft, and cannot be graded yet: {reason.rstrip('.')}"
+    return f"the exercise {name} is a draft, and cannot be graded yet: {reason.rstrip('.')}"
 
 
 def refuse_drafts(exercises: Iterable[str], drafts: Drafts) -> None:
     """Raise K8sLabError if one of some exercises is a draft."""
     if found := [described(name, drafts[name]) for name in exercises if name in drafts]:
-        raise K8sLabError(". ".join(found))
+        raise K8sLabError("; ".join(found))
 
 
 def leave_out_blocked(hand_ins: RawSubmissions, blocked: Mapping[str, str]) -> None:
@@ -83,7 +83,7 @@ def leave_out_blocked(hand_ins: RawSubmissions, blocked: Mapping[str, str]) -> N
         waiting[blocked[one.exercise]].append(one.id)
     hand_ins[:] = [one for one in hand_ins if one.exercise not in blocked]
     if waiting and not hand_ins:
-        raise K8sLabError(". ".join(waiting))
+        raise K8sLabError("; ".join(waiting))
     for reason, learners in waiting.items():
         whom = tuple(dict.fromkeys(learners))
         text = f"{reason}. The submissions for its assignment were not graded: {', '.join(whom)}."

@@ -29,7 +29,7 @@ def total_of(assignment: Assignment, parts: Mapping[str, Result], outlines: Mapp
     # A draft's submissions are not graded, so a missing result does not show that the learner has handed in nothing.
     absent = [name for name in assignment.weights if name not in parts or parts[name].verdict == NOT_SUBMITTED]
     if drafts := [outlines[name].draft for name in absent if outlines[name].draft]:
-        total.verdict, total.message = UNDECIDED, ". ".join(drafts)
+        total.verdict, total.message = UNDECIDED, "; ".join(drafts)
     return total
 
 

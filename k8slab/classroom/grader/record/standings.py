@@ -44,6 +44,8 @@ class Part:
     result: Result | None = None
     needs_grading: bool = False
     has_later_version: bool = False
+    #: Whether the exercise is a draft whose points would count against a learner without a result.
+    awaits_checks: bool = False
 
     @property
     def is_late(self) -> bool:
@@ -334,6 +336,7 @@ class Standings:
             part.version and part.version.time < max(one.time for one in versions)
         )
         part.has_later_version = not is_newest
+        part.awaits_checks = bool(self.outlines[exercise].draft and self.maximum)
         if part.version:
             part.needs_grading = part.version.folder not in self.graded_inputs
         if stored:
