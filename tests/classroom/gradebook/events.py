@@ -110,6 +110,10 @@ def _events(assignment, chance, kinds):
         for learner in filter(assignment.needs_review, LEARNERS) if kind is _publish else ():
             points, comment = assignment.manual[learner, ""]
             yield _set_adjustment(assignment, learner, Manual(points, f"{comment} Reviewed.".strip()))
+        for learner, version in list(assignment.read.items()) if kind is _publish else ():
+            if version != assignment.versions[learner]:
+                points, comment = assignment.manual[learner, "why"]
+                yield _set_criterion(assignment, learner, Manual(0 if points else CRITERION, comment))
         yield kind(assignment, chance)
 
 
@@ -159,6 +163,10 @@ def _mark_criterion(assignment, chance):
     learners = list(filter(assignment.is_checked, LEARNERS))
     learner = chance.choice([one for one in learners if (one, "why") not in assignment.manual] or learners)
     manual = Manual(chance.choice((0, 1.5, CRITERION)), chance.choice(("", "Say more")))
+    return _set_criterion(assignment, learner, manual)
+
+
+def _set_criterion(assignment, learner, manual):
     before = assignment.manual.get((learner, "why"))
     # The same points again are no change, and so show no new look at the work.
     if before is None or before.points != manual.points:

@@ -149,7 +149,9 @@ def test_hidden_checks_count_and_else_the_public_ones(course):
 
     assert counted() == ("My exercise", ["manifest"], ["runs"])
     edit(course / EXERCISE, "HIDDEN CHECKS", "PUBLIC CHECKS")
-    assert counted() == ("My exercise", ["manifest"], ["accepted", "runs"])
+    notebook = course / EXERCISE
+    notebook.write_text(notebook.read_text().replace("def runs(", "def starts(", 1))
+    assert counted() == ("My exercise", ["manifest"], ["accepted", "starts", "runs"])
     edit(course / EXERCISE, '"exercise": "my-exercise"', '"exercise": "copied"')
     with open_sources(course) as sources:
         assert "calls itself 'copied'" in sources.drafts["my-exercise"]

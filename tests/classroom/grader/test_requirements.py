@@ -160,16 +160,19 @@ def test_a_file_from_another_editor_loses_its_hidden_requirements(exercise, tmp_
 def test_a_manifest_with_the_name_of_the_file_stays_a_manifest(exercise):
     (exercise / "checks.py").write_text(PYTHON.format("public"))
     (exercise / "files").mkdir()
+    # A file with the solution itself would not be released.
+    manifest = WEB.replace("web", "other")
     for name in ("checks.yaml", "files/checks.yaml"):
-        (exercise / name).write_text(WEB)
+        (exercise / name).write_text(manifest)
     files = dict(released_files(read_course(exercise.parents[1])))
-    assert files["exercises/web/checks.yaml"] == files["exercises/web/files/checks.yaml"] == WEB.encode()
+    assert files["exercises/web/checks.yaml"] == files["exercises/web/files/checks.yaml"] == manifest.encode()
     assert Exercise("web", exercise).check().passed
 
 
 def test_the_learners_version_cannot_grade(exercise, tmp_path):
-    with pytest.raises(K8sLabError, match="learners' version"):
-        rubric_checks(release(exercise, tmp_path / "out/exercises").parent)
+    released = release(exercise, tmp_path / "out/exercises").parent
+    with open_sources(None, released.parent, grading(released)) as sources:
+        assert not sources.load() and "learners' version" in sources.drafts["web"]
 
 
 def test_python_checks_stand_beside_the_requirements(exercise):

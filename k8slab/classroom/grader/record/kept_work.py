@@ -18,7 +18,7 @@ from k8slab.classroom.grader.run.graded_batch import GradedBatch, StoredResult
 def missing_from(old: Mapping[Key, StoredResult], new: Iterable[Result]) -> dict[Key, StoredResult]:
     """Return the ``old`` results whose work a new grading has not found, in the form in which they are kept."""
     by_place: dict[str, list[Result]] = defaultdict(list)
-    found, only_wrong, checks = set(), set(), {}
+    found, only_wrong, checks = set[Key](), set[Key](), dict[str, str]()
     for one in new:
         by_place[one.origin.place].append(one)
         (only_wrong if one.verdict == WRONG_EXERCISE else found).add(Key(one.exercise, one.student))

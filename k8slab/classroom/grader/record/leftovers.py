@@ -76,7 +76,8 @@ def find_leftovers(
 
 def _last_title(book: Gradebook, row: ManualRow, exercises: Collection[str]) -> str:
     for exercise in [row.assignment] if row.assignment in exercises else exercises:
-        for _, outline in reversed(book.versions(values.EXERCISE, Key(exercise))):
+        versions = book.versions(values.EXERCISE, Key(exercise))
+        for _, outline in reversed(versions):
             for item in (*outline.checks, *outline.criteria) if outline else ():
                 if item.name == row.check:
                     return item.title
