@@ -126,7 +126,11 @@ class Standings:
         self.runs = book.all(values.RUN, exercises)
         self.graded_inputs = {name for run in self.runs.values() for name in run.inputs}
         uploads = book.all(values.UPLOAD, definition.subjects).values()
-        self._has_unread_work = any(not one.is_roster and one.digest not in self.graded_inputs for one in uploads)
+        unread = [one for one in uploads if not one.is_roster and one.digest not in self.graded_inputs]
+        self._has_unread_work = bool(unread)
+        # A separation also leaves downloads unread, but only a new one can have newer work of the other learners.
+        graded = [number for key, number in book.all_changed(values.RUN, exercises).items() if key.item == values.PAGE]
+        self._has_new_download = any(one.number >= max(graded, default=0) for one in unread)
         self._published = book.all(values.PUBLISHED, [self.assignment.name])
         self.versions: dict[Key, list[Version]] = defaultdict(list)
         # A version keeps the login that it was handed in with, also after a merge.
@@ -251,6 +255,8 @@ class Standings:
                 if one.id not in accepted and (learner, one.id) not in self._accepted_names
             ]
         standing.state = _state(standing, self._has_unread_work)
+        if standing.state == UNPUBLISHED and self._has_new_download:
+            standing.state = UNGRADED
         standing.warnings += (GradingWarning(Cause.OTHER, text, (learner,)) for text in self._remarks(standing))
         return standing
 
@@ -373,8 +379,6 @@ def _state(one: Standing, has_unread_work: bool) -> str:
     if result is None:
         return UNGRADED if has_unread_work else MISSING
     is_current = published and published.digest == one.digest and published.is_for(one.versions)
-    if has_unread_work and not is_current:
-        return UNGRADED
     # A learner who has a mark already keeps it, even if it needs attention.
     if one.concerns and not (is_current and one.can_be_accepted):
         return WAITING
