@@ -28,6 +28,7 @@ _ADVICE = {
     Cause.LATE: '{text} Enter the penalty as negative points under "The whole exercise".',
     Cause.MATCHED_BY_NAME: "{text} If that is wrong, press This is somebody else on the learner's page.",
     Cause.LOST_WORK: "{text} If that is wrong, add their submission and grade again.",
+    Cause.KEPT_WORK: "{text} You can remove it on the Overview.",
     Cause.COLUMN: "{text} on the Publish page of the assignment",
     Cause.GROUP_FEEDBACK: "{text} Upload their pages from feedback-pages.zip by hand.",
     Cause.UNSENT: "{text} Send them their pages from feedback-pages.zip yourself.",

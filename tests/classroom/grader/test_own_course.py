@@ -149,10 +149,12 @@ def test_hidden_checks_count_and_else_the_public_ones(course):
 
     assert counted() == ("My exercise", ["manifest"], ["runs"])
     edit(course / EXERCISE, "HIDDEN CHECKS", "PUBLIC CHECKS")
-    assert counted() == ("My exercise", ["manifest"], ["accepted", "runs"])
+    notebook = course / EXERCISE
+    notebook.write_text(notebook.read_text().replace("def runs(", "def starts(", 1))
+    assert counted() == ("My exercise", ["manifest"], ["accepted", "starts", "runs"])
     edit(course / EXERCISE, '"exercise": "my-exercise"', '"exercise": "copied"')
-    with pytest.raises(K8sLabError, match="calls itself 'copied'"):
-        counted()
+    with open_sources(course) as sources:
+        assert "calls itself 'copied'" in sources.drafts["my-exercise"]
 
 
 def test_a_release_replaces_an_earlier_one_but_no_other_work(course, tmp_path, capsys):

@@ -44,6 +44,7 @@ class Cause(StrEnum):
     # The record
     SEVERAL_RESULTS = "several-results"
     LOST_WORK = "lost-work"
+    KEPT_WORK = "kept-work"
     MISSING_PART = "missing-part"
     UNKNOWN_TIME = "unknown-time"
     LATE = "late"
@@ -51,6 +52,8 @@ class Cause(StrEnum):
     MANUAL_POINTS = "manual-points"
     CAPPED = "capped"
     UNKNOWN_LEARNER = "unknown-learner"
+    LEFTOVER = "leftover"
+    OLD_CHECKS = "old-checks"
     CHANGED_VERDICT = "changed-verdict"
     MATCHED_BY_NAME = "matched-by-name"
     DRAFT = "draft"
@@ -93,6 +96,8 @@ COMMAND_ADVICE = {
     Cause.UNKNOWN_TIME: "{text} For Moodle, grade with the current worksheet as --roster; otherwise use by-hand.csv.",
     Cause.LATE: "{text} To deduct the penalty, add a row to by-hand.csv.",
     Cause.CHECK_ERROR: "{text} To give the check's points yourself, add a row to by-hand.csv.",
+    Cause.KEPT_WORK: "{text} To remove it, run `k8slab leftovers` with --remove-work.",
+    Cause.LEFTOVER: "{text} To move or discard it, run `k8slab leftovers`.",
     Cause.CAPPED: "{text} (--unlimited-points allows it)",
     Cause.UNKNOWN_LEARNER: "{text}; copy the ID from grades.csv",
     Cause.COLUMN: "{text} with --column",

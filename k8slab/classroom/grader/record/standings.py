@@ -20,6 +20,7 @@ from k8slab.classroom.grader.record import attention, resubmissions, tables, val
 from k8slab.classroom.grader.record.attention import Concern
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.excuses import read_excused
+from k8slab.classroom.grader.record.leftovers import Leftover, find_leftovers
 from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
 from k8slab.classroom.grader.record.people import merged_ids, read_proposals
@@ -44,6 +45,8 @@ class Part:
     result: Result | None = None
     needs_grading: bool = False
     has_later_version: bool = False
+    #: Whether the exercise is a draft whose points would count against a learner without a result.
+    awaits_checks: bool = False
 
     @property
     def is_late(self) -> bool:
@@ -66,6 +69,7 @@ class Standing:
     concerns: list[Concern] = field(default_factory=list)
     state: str = MISSING
     digest: str = ""
+    leftovers: list[Leftover] = field(default_factory=list)
 
     @property
     def is_late(self) -> bool:
@@ -130,7 +134,11 @@ class Standings:
         self.runs = book.all(values.RUN, exercises)
         self.graded_inputs = {name for run in self.runs.values() for name in run.inputs}
         uploads = book.all(values.UPLOAD, definition.subjects).values()
-        self._has_unread_work = any(not one.is_roster and one.digest not in self.graded_inputs for one in uploads)
+        unread = [one for one in uploads if not one.is_roster and one.digest not in self.graded_inputs]
+        self._has_unread_work = bool(unread)
+        # A separation also leaves downloads unread, but only a new one can have newer work of the other learners.
+        graded = [number for key, number in book.all_changed(values.RUN, exercises).items() if key.item == values.PAGE]
+        self._has_new_download = any(one.number >= max(graded, default=0) for one in unread)
         self._published = book.all(values.PUBLISHED, [self.assignment.name])
         self.versions: dict[Key, list[Version]] = defaultdict(list)
         # A version keeps the login that it was handed in with, also after a merge.
@@ -239,7 +247,7 @@ class Standings:
         result = next(iter(results.values()), None)
         if results and self.assignment.has_total:
             result = total_mark(results, self.rules, by_hand)
-        warnings = by_hand.warnings() if rows else []
+        warnings = by_hand.warnings(but=by_hand.without_check()) if rows else []
         published = self._published.get(Key(self.assignment.name, learner))
         standing = Standing(learner, self.names.get(learner, ""), parts, result, published, warnings)
         standing.digest = _digest([result, *results.values()] if result.parts else [result]) if result else ""
@@ -248,12 +256,17 @@ class Standings:
             return standing
         if not any(part.needs_grading for part in parts):
             accepted = self._accepted.get(learner, ())
+            # A row without an assignment may be for a check in another assignment of its batch.
+            unused = [row for row in by_hand.without_check() if row.assignment or self._is_whole_batch]
+            standing.leftovers = find_leftovers(self._book, unused, results, self.outlines, accepted)
             standing.concerns = [
                 one
                 for one in self._concerns(standing, by_hand)
                 if one.id not in accepted and (learner, one.id) not in self._accepted_names
             ]
         standing.state = _state(standing, self._has_unread_work)
+        if standing.state == UNPUBLISHED and self._has_new_download:
+            standing.state = UNGRADED
         standing.warnings += (GradingWarning(Cause.OTHER, text, (learner,)) for text in self._remarks(standing))
         return standing
 
@@ -273,7 +286,10 @@ class Standings:
                 yield from attention.unknown_penalty(part.result, part.stored, part.late, by_hand.rows)
                 if part.stored.is_login_unlisted or one.learner in self._warned_of_login[part.exercise]:
                     yield from attention.unlisted_login(part.result, self._login_answer(one.learner, part.result))
-        for row in (row for row in by_hand.rows if row.points is not None):
+            if one.result and not part.stored and (draft := self.outlines[part.exercise].draft):
+                yield Concern(GradingWarning(Cause.NOT_GRADED, draft, (one.learner,)))
+        yield from (Concern(leftover.warning) for leftover in one.leftovers)
+        for row in (row for row in by_hand.rows if row.points is not None and row not in by_hand.without_check()):
             key = Key(row.assignment, one.learner, row.check)
             if before := self._verdict_at_entry(one, row, key):
                 yield from attention.changed_verdict(row, self._title(key), before, self.verdict(one, key))
@@ -372,6 +388,7 @@ class Standings:
             part.version and part.version.time < max(one.time for one in versions)
         )
         part.has_later_version = not is_newest
+        part.awaits_checks = bool(self.outlines[exercise].draft and self.maximum)
         if part.version:
             part.needs_grading = part.version.folder not in self.graded_inputs
         if stored:

@@ -43,6 +43,9 @@ class StoredResult(Struct, omit_defaults=True):
     is in doubt. ``own_id``, ``matched_name``, ``is_draft`` and ``is_unlisted`` are as in `RawSubmission`.
     ``is_login_unlisted`` means that no list gives the notebook's login to the learner, and ``is_exercise_assumed`` that
     k8slab has inferred which exercise they had to submit.
+
+    ``is_kept`` means that the downloads no longer have this work, so it cannot be graded again. If the checks have
+    changed since it was graded, ``missed_checks`` is the digest of the present ones.
     """
 
     result: Result
@@ -64,6 +67,8 @@ class StoredResult(Struct, omit_defaults=True):
     is_exercise_assumed: bool = False
     unread: list[str] = []
     scores_with_login: dict[str, float] = {}
+    is_kept: bool = False
+    missed_checks: str = ""
 
     @property
     def time(self) -> datetime | None:
