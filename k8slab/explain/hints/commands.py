@@ -13,7 +13,10 @@ _EXISTS = re.compile(r'\b(?P<type>[a-z]+)s(?:\.[\w.]+)? "(?P<name>[^"]+)" alread
 _REPLACEABLE = ("pod", "deployment", "job", "cronjob", "service", "horizontalpodautoscaler")
 _NAMESPACE = re.compile(r"\s(?:-n|--namespace)[ =]*[\w-]+")
 _TAINT = re.compile(r"\S+:(?:NoSchedule|PreferNoSchedule|NoExecute)(?!\S)")
-_TIMED_OUT = re.compile(r"timed out waiting for the condition on (?P<type>[\w.]+)/(?P<name>\S+)")
+_TIMED_OUT = re.compile(
+    r"(?:timed out waiting for the condition on|stopped waiting for the deletion of) "
+    r"(?P<type>[\w.]+)/(?P<name>[^\s,]*[^\s,.])"
+)
 _DESCRIBE = re.compile(r"describe +(?:pods?|po|replicasets?|rs|deployments?|deploy|jobs?|statefulsets?|sts|pvc)\b")
 
 

@@ -289,7 +289,7 @@ class _ScriptRun(NodeAccess):
 
     def _duration_on_fork(self, words: list[str], stdin: str) -> int | None:
         """Return the microseconds that a kubectl command takes on a copy of the lab; None if endless."""
-        from k8slab.programs.kubectl.deadline import STOPPED_WAITING
+        from k8slab.programs.kubectl.failure import STOPPED_WAITING
 
         try:
             copy = self.lab.fork()  # type: ignore[attr-defined]

@@ -342,6 +342,22 @@ class Execution:
                 self._point = (point.before, told[: point.told]) if now is not None and point.before else None
         self._reach = self._asked = -1
 
+    def last_iteration(self) -> tuple[int, dict[str, str]] | None:
+        """Return the lab time and the variables at the checkpoint of the script's loop; None if it has none."""
+        state = self._point[0].state if self._point is not None else None
+        return (self.started + state["now"], state["vars"]) if state else None
+
+    def skip_iterations(self, until: int) -> None:
+        """Continue the script's loop of requests at a later lab time.
+
+        The journal does not record this, so it is only for a fork that is thrown away.
+        """
+        if self._point is not None and self.started + self._point[0].state["now"] < until:
+            point, told = self._point
+            del self.answers[point.state["answered"] :]
+            self._point = point._replace(state=point.state | {"now": until - self.started}, before=None), told
+            self._outcome, self._reach, self._asked = None, -1, -1
+
     def image_files(self) -> dict[str, str]:
         """Return the initial file system: the image's files, mounted volumes, and the kubelet's files in /etc."""
         if self.etc is None:

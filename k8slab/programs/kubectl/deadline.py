@@ -14,7 +14,6 @@ from k8slab.programs.kubectl.waiting import Steps, Until, is_live
 
 #: How long a command in a cell waits without progress before it checks whether more waiting can help.
 CELL_TIMEOUT = 10 * MINUTE
-STOPPED_WAITING = "k8slab: the lab stopped waiting. To set another time limit, use --timeout"
 
 
 class Deadline:
@@ -23,13 +22,17 @@ class Deadline:
     `--timeout` sets it. Otherwise it is one day after the last progress. A cell stops after `CELL_TIMEOUT` if its
     session forecasts no progress for that day, because the wait would block the cell and erase the history.
 
+    Args:
+        inv: The command.
+        patience: How long a cell waits without progress before it asks for a forecast.
+
     Attributes:
         has_passed: Whether a wait has reached the deadline. Later waits then end at once.
     """
 
-    def __init__(self, inv: Any) -> None:
-        self._inv, self._clock = inv, inv.session.clock
-        self._timeout = duration.parse(inv.flags["timeout"])
+    def __init__(self, inv: Any, patience: int = CELL_TIMEOUT) -> None:
+        self._inv, self._clock, self._patience = inv, inv.session.clock, patience
+        self._timeout = duration.parse(inv.flags.get("timeout", "0s"))
         # A terminal has Ctrl-C, and a container's session blocks no cell and has no forecast.
         self._is_cell = hasattr(inv.session, "time_of_change") and not is_live(inv)
         self._end: int = self._clock.now + self._timeout
@@ -42,7 +45,7 @@ class Deadline:
         """Start the time limit again after progress."""
         if not self._timeout:
             self._end = self._clock.now + FOREVER_US
-            self._check_at = self._clock.now + CELL_TIMEOUT if self._is_cell else self._end
+            self._check_at = self._clock.now + self._patience if self._is_cell else self._end
 
     def note(self, state: Hashable) -> None:
         """Start the time limit again if a state is new. Pods that keep crashing only repeat earlier states."""
@@ -64,15 +67,21 @@ class Deadline:
             if (yield Until(predicate, max(self._check_at - self._clock.now, 0), deleted)):
                 return True
             # The session ends a wait early if the script's own time is up.
-            may_go_on = self._check_at <= self._clock.now < self._end
-            expected = self._inv.session.time_of_change(state_of, self._known, self._end) if may_go_on else None
+            self.has_passed = self._clock.now < self._check_at or self.is_reached(state_of)
+        return False
+
+    def is_reached(self, state_of: Callable[[Any], Hashable]) -> bool:
+        """Return whether the command must stop waiting now. `state_of` is as for `wait`."""
+        if self._check_at <= self._clock.now < self._end:
+            expected = self._inv.session.time_of_change(state_of, self._known, self._end)
             if expected is not None:
                 self._check_at = min(expected + CELL_TIMEOUT, self._end)
-                continue
-            self.has_passed = True
-            if not self._timeout:
-                self._inv.complain(STOPPED_WAITING)
-        return False
+        return bool(self._check_at <= self._clock.now)
+
+    @property
+    def is_from_flag(self) -> bool:
+        """Whether `--timeout` has set the deadline. Only then does real kubectl stop, and print an error."""
+        return bool(self._timeout)
 
 
 def stored(server: Any, info: Info) -> Any:

@@ -10,6 +10,12 @@ from typing import Any
 
 from k8slab.errors import ApiError, ConnectionRefused
 
+STOPPED_WAITING = "k8slab: the lab stopped waiting"
+STOPPED_WATCHING = f"{STOPPED_WAITING} for further changes. To watch for a set time, use --request-timeout"
+"""The notice at the end of a watch. That is no error, because a watch has no outcome that it could miss."""
+INTERRUPTED = 130
+"""The exit code after Ctrl-C, which the lab presses for a command that prints a container's output."""
+
 
 class CommandError(Exception):
     """An error in the command line or its input. `text` is printed after `error: ` unless `plain` is set."""
@@ -35,6 +41,13 @@ class FlagError(CommandError):
         super().__init__(f"error: {text}\nSee '{path} --help' for usage.", plain=True)
 
 
+class StoppedWaiting(CommandError):
+    """The lab has ended a wait that real kubectl would continue, so the message is the lab's and not kubectl's."""
+
+    def __init__(self, awaited: str, advice: str = "To set another time limit, use --timeout", code: int = 1) -> None:
+        super().__init__(f"{STOPPED_WAITING} for {awaited}. {advice}", code, plain=True)
+
+
 class ManyErrors(Exception):
     """Several errors from a command that continued after each failure. Each is reported on its own line."""
 
@@ -49,6 +62,11 @@ class Exit(Exception):
     def __init__(self, code: int = 1) -> None:
         super().__init__(str(code))
         self.code = code
+
+
+def still_running(what: str, advice: str = "") -> StoppedWaiting:
+    """Return the error for a command that the lab has interrupted while it printed the output of a process."""
+    return StoppedWaiting(f"{what} to exit", f"It keeps running in the background. {advice}".rstrip(), INTERRUPTED)
 
 
 def system_reason(error: OSError) -> str:

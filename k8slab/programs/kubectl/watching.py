@@ -99,15 +99,15 @@ def goes_on(
     return sequels is not None
 
 
-def follow(inv: Any, progress: Callable[[], int], longest: int = LONGEST) -> Steps[None]:
+def follow(inv: Any, progress: Callable[[], int], longest: int = LONGEST) -> Steps[bool]:
     """Wait until the counter `progress()` has not changed for `QUIET`, but at most for `longest`.
 
-    `--request-timeout` sets an exact period instead.
+    `--request-timeout` sets an exact period instead. Return whether it is the lab that has ended the wait.
     """
     exact = inv.flags.get("request-timeout", "0")
     if exact not in ("", "0"):
         yield inv.pause(_period(exact))
-        return
+        return False
     clock = inv.session.clock
     seen, since = progress(), clock.now
     end = clock.now + longest
@@ -123,7 +123,8 @@ def follow(inv: Any, progress: Callable[[], int], longest: int = LONGEST) -> Ste
         before = clock.now
         yield inv.pause(SECOND)
         if clock.now == before:  # commands in a container cannot advance the clock
-            return
+            return False
+    return True
 
 
 def _is_late(inv: Any, end: int, is_over: Callable[[], bool] | None) -> bool:

@@ -108,7 +108,7 @@ def test_drain_of_a_failed_node_ends():
     assert 35 < lab.now - began < 38
     assert "evicting" not in lab.kubectl("drain worker-1 --skip-wait-for-delete-timeout=5", echo=False).stdout
     errors = other.kubectl("drain worker-1", echo=False).stderr
-    assert "context deadline exceeded" in errors and "k8slab: the lab stopped waiting" in errors
+    assert errors.startswith("k8slab: the lab stopped waiting for the eviction of") and errors.count("\n") == 1
     assert 630 <= other.now - began < 633
 
 

@@ -59,7 +59,7 @@ def test_the_limit_is_for_the_whole_command(command):
     lab = lab_with(config_map("a"), config_map("b"), workers=0)
     output, seconds = timed(lab, command, config_map("a", "2"), config_map("b", "2"))
     assert 600 <= seconds < 601 and output.exit_code == 1
-    assert output.stderr.count(STOPPED) == 1 and "timed out waiting for the condition on" in output.stderr
+    assert output.stderr.count(f"{STOPPED} for the deletion of") == 1 and "timed out" not in output.stderr
 
 
 @pytest.mark.parametrize("command", ["delete -f -", "replace --force -f -", "apply --force -f -"])
@@ -100,7 +100,8 @@ def test_each_recreated_object_is_progress():
 
 def test_a_stuck_rollout_ends():
     output, seconds = timed(lab_with(workload("StatefulSet", "nginx:missing")), "rollout status statefulset/web")
-    assert seconds < 700 and output.exit_code == 1 and STOPPED in output.stderr
+    assert seconds < 700 and output.exit_code == 1
+    assert output.stderr.startswith(f"{STOPPED} for the rollout of") and output.stderr.count("\n") == 1
 
 
 def test_a_deployment_reaches_its_progress_deadline():
@@ -160,7 +161,102 @@ def test_a_suspended_script_is_awaited_if_another_pod_changes(monkeypatch):
 def test_a_script_that_polls_in_vain_is_not_awaited():
     lab = lab_with(with_init_script("until nslookup db; do sleep 60; done"))
     output, seconds = timed(lab, "rollout status statefulset/web")
-    assert seconds < 700 and STOPPED in output.stderr
+    assert seconds < 700 and STOPPED in output.stderr and not output.not_simulated
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "while true; do nslookup db; [ $(date +%H) = 01 ] && break; sleep 30; done",
+        "while true; do nslookup db; sleep 20; nslookup db; [ $(date +%H) = 01 ] && break; sleep 10; done",
+        "i=0; until nslookup db || [ $i = 120 ]; do i=$((i+1)); sleep 30; done",
+        "poll() { until nc -z 127.0.0.1 80 || [ $(date +%H) = 01 ]; do sleep 60; done; }; poll",
+    ],
+    ids=["clock", "slow iteration", "counter", "function"],
+)
+def test_a_loop_of_requests_that_ends_after_an_hour_is_awaited(script):
+    output, seconds = timed(lab_with(with_init_script(script)), "rollout status statefulset/web")
+    assert output.exit_code == 0 and 3500 < seconds < 3700
+
+
+def test_a_server_that_listens_late_is_awaited():
+    server = pod("db", 1)
+    server["metadata"]["labels"] = {"app": "db"}
+    server["spec"]["containers"] = [SLEEPER | {"command": ["sh", "-c", "sleep 4000; httpd -f -p 80"]}]
+    lab = lab_with(server, with_init_script("until nc -z -w 1 db 80; do sleep 60; done"))
+    lab.kubectl("expose pod db --port=80", echo=False)
+    output, seconds = timed(lab, "rollout status statefulset/web")
+    assert output.exit_code == 0 and 3950 < seconds < 4100
+
+
+def test_a_loop_that_counts_beyond_the_forecast_is_reported_as_not_simulated(monkeypatch):
+    monkeypatch.setattr(forecast, "MAX_REQUESTS", 10)
+    lab = lab_with(with_init_script("i=0; until nslookup db || [ $i = 1000 ]; do i=$((i+1)); sleep 60; done"))
+    output, _seconds = timed(lab, "rollout status statefulset/web")
+    assert output.exit_code == 1 and "error" not in output.stderr and output.not_simulated == (forecast.UNDECIDED,)
+
+
+def guarded_lab(ready_after):
+    """Return a lab whose budget allows an eviction from worker-1 once a Pod on worker-2 is ready."""
+    pods = [pod("a", 1), pod("b", 1, "worker-2")]
+    probe = {"exec": {"command": ["true"]}, "initialDelaySeconds": ready_after}
+    pods[1]["spec"]["containers"] = [SLEEPER | {"readinessProbe": probe}]
+    for one in pods:
+        one["metadata"]["labels"] = {"app": "web"}
+    lab = lab_with(*pods, workers=2)
+    lab.kubectl("create pdb web --selector=app=web --min-available=1", echo=False)
+    return lab
+
+
+def test_a_drain_awaits_a_budget_that_allows_an_eviction_late():
+    output, seconds = timed(guarded_lab(1500), "drain worker-1 --force --ignore-daemonsets")
+    assert output.exit_code == 0 and 1470 < seconds < 1520
+
+
+def test_a_stuck_drain_ends_without_an_error_of_kubectl():
+    output, seconds = timed(guarded_lab(999_999), "drain worker-1 worker-2 --force --ignore-daemonsets")
+    assert output.exit_code == 1 and seconds < 610 and "drained" not in output.stdout
+    assert output.stderr.splitlines()[-1].startswith(f"{STOPPED} for the eviction of shop/a from node/worker-1")
+    assert "timeout reached" not in output.stderr and "unable to drain" not in output.stderr
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "exec a -- sleep 1000",
+        "attach a",
+        "logs -f a",
+        "debug a -i --image=busybox:1.37 -- sleep 1000",
+        "debug a -i --image=busybox:missing",
+        "run b -i --image=busybox:1.37 -- sleep 1000",
+        "run b -i --rm --image=busybox:1.37 -- sleep 1000",
+        "run b -i --rm --restart=Never --image=busybox:1.37 -- sleep 1000",
+    ],
+)
+def test_a_command_that_outlasts_its_wait_is_no_success(command):
+    output, _seconds = timed(lab_with(pod("a", 1)), command)
+    assert output.exit_code != 0 and output.stderr.splitlines()[-1].startswith(STOPPED)
+    assert "timed out" not in output.stderr and "terminated" not in output.stderr
+
+
+def test_following_the_log_of_a_container_that_exits_is_a_success():
+    lab = lab_with(config_map("a"))
+    lab.kubectl("run b --restart=Never --image=busybox:1.37 -- sh -c 'sleep 20; echo done'", echo=False)
+    lab.run("10s")
+    output, _seconds = timed(lab, "logs -f b")
+    assert (output.stdout, output.stderr, output.exit_code) == ("done\n", "", 0)
+
+
+@pytest.mark.parametrize("command", ["get configmaps --watch", "events --watch"])
+def test_a_watch_says_that_the_lab_has_ended_it(command):
+    lab = lab_with(config_map("a"), workers=0)
+    assert timed(lab, command)[0].stderr.startswith(STOPPED)
+    assert not timed(lab, f"{command} --request-timeout=5s")[0].stderr
+
+
+def test_a_script_does_not_continue_as_if_a_stuck_deletion_had_finished():
+    output = run_script(lab_with(config_map("a")), "kubectl delete -n shop configmap a && echo gone")
+    assert "gone" not in output.stdout and STOPPED in output.stderr and "timed out" not in output.stderr
 
 
 def test_a_finalizer_that_your_controller_removes_late_is_awaited():

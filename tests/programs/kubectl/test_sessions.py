@@ -67,7 +67,7 @@ def test_exec_reads_the_cell(kubectl: Notebook) -> None:
 def test_exec_gives_up_what_never_ends(kubectl: Notebook) -> None:
     done = kubectl("exec web -c side -- sleep infinity")
     assert done.exit_code == 130
-    assert done.stderr.startswith("interrupted: the command keeps running")
+    assert done.stderr.startswith("k8slab: the lab stopped waiting for the command to exit. It keeps running")
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,10 @@ def test_mistakes(kubectl: Notebook, command: str, message: str) -> None:
 def test_attach_shows_what_comes(kubectl: Notebook) -> None:
     done = kubectl("attach web -c side --request-timeout=0")
     assert set(done.stdout.split()) == {"tick"}
-    assert done.stderr == "If you don't see a command prompt, try pressing enter.\n"
+    assert done.exit_code == 130 and done.stderr.splitlines() == [
+        "If you don't see a command prompt, try pressing enter.",
+        "k8slab: the lab stopped waiting for the container to exit. It keeps running in the background.",
+    ]
 
 
 def test_port_forward_tries_each_port(kubectl: Notebook) -> None:

@@ -39,7 +39,7 @@ from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.printers import Printer
 from k8slab.programs.kubectl.pruning import Pruning
 from k8slab.programs.kubectl.verbs import edit
-from k8slab.programs.kubectl.verbs.delete import check_cascade, erase, remove, timed_out, wait_gone
+from k8slab.programs.kubectl.verbs.delete import check_cascade, erase, not_gone, remove, wait_gone
 from k8slab.programs.kubectl.waiting import Steps
 
 _MISSING = (
@@ -304,7 +304,7 @@ class _Applier:
         if self.inv.dry_run != "none":
             return info.object
         if (yield from wait_gone(self.inv, [(info, uid)], self.deadline)):
-            raise timed_out(info)
+            raise_all(not_gone([info], self.deadline))
         self.deadline.restart()
         return self.inv.access.create(info.resource, with_annotation(info.object), info.namespace)
 

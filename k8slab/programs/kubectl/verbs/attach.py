@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError
+from k8slab.programs.kubectl.failure import CommandError, still_running
 from k8slab.programs.kubectl.flags import period, text
 from k8slab.programs.kubectl.podspec import all_containers
 from k8slab.programs.kubectl.sessions import ENDED, STREAMS, check, find_pod, open_session, phase
@@ -28,7 +28,8 @@ def run(inv: Any) -> Steps[None]:
     if len(inv.args) > 2:
         raise CommandError(_TOO_MANY.format(len(inv.args)))
     word = inv.args[0] if len(inv.args) == 1 else "/".join(inv.args)
-    yield from attach(inv, find_pod(inv, word))
+    if not (yield from attach(inv, find_pod(inv, word))):
+        raise still_running("the container")
 
 
 def attach(inv: Any, pod: dict[str, Any], to_end: bool = False) -> Steps[bool]:

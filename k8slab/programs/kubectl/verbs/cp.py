@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.disk import Disk
-from k8slab.programs.kubectl.failure import CommandError, system_reason
+from k8slab.programs.kubectl.failure import CommandError, StoppedWaiting, system_reason
 from k8slab.programs.kubectl.flags import boolean, integer
 from k8slab.programs.kubectl.sessions import STREAMS, check, open_session
 from k8slab.programs.kubectl.verbs.logs import container_of
@@ -162,7 +162,7 @@ def _tar(inv: Any, place: Place, command: list[str], data: bytes) -> Steps[dict[
     inv.stdin = data.decode("utf-8", "surrogateescape")
     status = yield from open_session(inv, "exec", pod, options).to_end()
     if status is None:
-        raise CommandError("the copy did not finish")
+        raise StoppedWaiting("the copy", "Copy fewer files at a time")
     return status
 
 

@@ -12,7 +12,7 @@ from k8slab.kube.rules.patch import two_way
 from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.deadline import CELL_TIMEOUT
-from k8slab.programs.kubectl.failure import CommandError
+from k8slab.programs.kubectl.failure import CommandError, StoppedWaiting, still_running
 from k8slab.programs.kubectl.flags import array, boolean, several, text
 from k8slab.programs.kubectl.generate.custom import customize, read_custom
 from k8slab.programs.kubectl.generate.profiles import COPY, EPHEMERAL, NODE, PROFILES, apply
@@ -254,13 +254,13 @@ def _attach(inv: Any, pod: Data, container: str) -> Steps[None]:
     for message in waits.messages:
         inv.warn(f"container {container}: {message}")
     if not begun:
-        inv.complain("k8slab: the lab stopped waiting for the container to start")
-        raise CommandError("timed out waiting for the condition")
+        raise StoppedWaiting(f"container {container} to start", "To see why it has not, describe the Pod")
     if waits.ended:
         inv.write(inv.access.logs(metadata["name"], metadata["namespace"], {"container": container}))
         return
     inv.flags["container"] = container
-    yield from attach(inv, inv.access.get(pods, metadata["name"], metadata["namespace"]), to_end=True)
+    if not (yield from attach(inv, inv.access.get(pods, metadata["name"], metadata["namespace"]), to_end=True)):
+        raise still_running("the container")
 
 
 class _Waiting:

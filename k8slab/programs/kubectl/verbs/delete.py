@@ -9,7 +9,7 @@ from k8slab.errors import ApiError
 from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.deadline import Deadline, stored
-from k8slab.programs.kubectl.failure import CommandError, raise_all, with_source
+from k8slab.programs.kubectl.failure import CommandError, StoppedWaiting, raise_all, with_source
 from k8slab.programs.kubectl.flags import ALL_NAMESPACES, DRY_RUN, FILES, SELECTOR, boolean, integer, period, text
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.raw import raw_send
@@ -50,8 +50,9 @@ def run(inv: Any) -> Steps[None]:
                 errors.append(with_source(error, "deleting", info.source))
     if not infos and not errors and not inv.flags["ignore-not-found"]:
         inv.print("No resources found")
-    remaining = yield from wait_gone(inv, deleted, Deadline(inv))
-    raise_all([*errors, *map(timed_out, remaining)])
+    deadline = Deadline(inv)
+    remaining = yield from wait_gone(inv, deleted, deadline)
+    raise_all([*errors, *not_gone(remaining, deadline)])
 
 
 def _check(inv: Any) -> None:
@@ -172,6 +173,14 @@ def _count_existing(deleted: list[tuple[Info, str]], server: Any) -> int:
 def timed_out(info: Info) -> CommandError:
     """Return kubectl's error for an object that it has waited for in vain."""
     return CommandError(f"timed out waiting for the condition on {info.resource.plural}/{info.name}")
+
+
+def not_gone(remaining: list[Info], deadline: Deadline) -> list[CommandError]:
+    """Return the errors for the objects that remain at the deadline: one from kubectl for each, or the lab's notice."""
+    if deadline.is_from_flag or not remaining:
+        return [timed_out(info) for info in remaining]
+    names = ", ".join(f"{info.resource.plural}/{info.name}" for info in remaining)
+    return [StoppedWaiting(f"the deletion of {names}")]
 
 
 def _named(info: Info) -> dict[str, Any]:

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
+from functools import partial
 from typing import Any, NamedTuple
 
 from k8slab.base.sim.clock import SECOND
-from k8slab.base.sim.duration import format_duration
 from k8slab.errors import ApiError, aggregate
 from k8slab.kube.api import timestamps
 from k8slab.kube.api.request import STRATEGIC_MERGE_PATCH
 from k8slab.programs.kubectl import builder, duration
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.deadline import CELL_TIMEOUT
-from k8slab.programs.kubectl.failure import CommandError, Exit, raise_all
+from k8slab.programs.kubectl.deadline import CELL_TIMEOUT, Deadline
+from k8slab.programs.kubectl.failure import CommandError, Exit, StoppedWaiting, raise_all
 from k8slab.programs.kubectl.flags import DRY_RUN, SELECTOR, boolean, integer, period, text
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.verbs.delete import gone
@@ -73,6 +74,8 @@ def _drain(inv: Any) -> Steps[None]:
             yield from _Drain(inv, info.name).run()
             pending.remove(info.name)
             inv.print(f"{info.label} drained{inv.dry_run_suffix}")
+        except StoppedWaiting:
+            raise  # Real kubectl would still wait for this node, so it would not go on to the next one.
         except (CommandError, _Refused) as error:
             lines = error.lines if isinstance(error, _Refused) else [error.text]
             shown = aggregate(lines)
@@ -118,7 +121,8 @@ class _Drain:
 
     def __init__(self, inv: Any, node: str) -> None:
         self.inv, self.node = inv, node
-        self.timeout = inv.flags["timeout"]
+        self._limit: Deadline | None = None
+        """The lab's own time limit, for a drain without `--timeout` that no user can interrupt."""
 
     def run(self) -> Steps[None]:
         verdicts = self._verdicts()
@@ -176,11 +180,10 @@ class _Drain:
 
     def _evict(self, pods: list[dict[str, Any]]) -> Steps[None]:
         inv = self.inv
-        timeout = duration.parse(self.timeout)
+        timeout = duration.parse(inv.flags["timeout"])
         if not timeout and not is_live(inv):
             periods = [pod["spec"].get("terminationGracePeriodSeconds") or 0 for pod in pods]
-            timeout = CELL_TIMEOUT + max([inv.flags["grace-period"], 0, *periods]) * SECOND
-            self.timeout = format_duration(timeout)
+            self._limit = Deadline(inv, CELL_TIMEOUT + max([inv.flags["grace-period"], 0, *periods]) * SECOND)
         deadline = inv.session.clock.now + timeout if timeout else None
         for pod in pods:
             name = f"{pod['metadata']['namespace']}/{pod['metadata']['name']}"
@@ -199,11 +202,28 @@ class _Drain:
             times = [each.next_at for each in evictions if each.next_at is not None]
             if not times:
                 break
+            if self._limit is not None:
+                self._check_limit(self._limit, evictions)
             yield self.inv.pause(max(min(times) - clock.now, 0))
         errors = [each.error for each in evictions if each.error]
         if errors:
-            self._tell_failures(errors, deadline is not None and clock.now >= deadline)
+            self._tell_failures(errors)
             raise _Refused(errors)
+
+    def _check_limit(self, limit: Deadline, evictions: list[_Eviction]) -> None:
+        """Raise StoppedWaiting if the remaining evictions are not expected to make progress."""
+        pending = [each for each in evictions if each.next_at is not None]
+        refused = [each for each in pending if not each.accepted]
+        if any(each.next_at != self.inv.session.clock.now + _RETRY for each in refused):
+            return  # A budget may have changed since the last attempt, and the forecast finds only later changes.
+        pods = [each.pod["metadata"] for each in pending]
+        blocked = {each.pod["metadata"]["namespace"] for each in refused}
+        if limit.is_reached(partial(_state, pods, blocked)):
+            for each in evictions:
+                if each.error:
+                    self.inv.complain(each.error)
+            names = ", ".join(f"{pod['namespace']}/{pod['name']}" for pod in pods)
+            raise StoppedWaiting(f"the eviction of {names} from node/{self.node}")
 
     def _go_on(self, eviction: _Eviction, deadline: int | None) -> None:
         now, metadata = self.inv.session.clock.now, eviction.pod["metadata"]
@@ -215,7 +235,7 @@ class _Drain:
         if eviction.asked:
             self.inv.print(f"evicting pod {metadata['namespace']}/{metadata['name']}")
         if late:
-            eviction.fail(f"{about}: global timeout reached: {self.timeout}")
+            eviction.fail(f"{about}: global timeout reached: {self.inv.flags['timeout']}")
         else:
             self._ask(eviction, about)
 
@@ -253,7 +273,7 @@ class _Drain:
         else:
             eviction.next_at = inv.session.clock.now + SECOND
 
-    def _tell_failures(self, errors: list[str], late: bool) -> None:
+    def _tell_failures(self, errors: list[str]) -> None:
         pending = [pod["metadata"]["name"] for pod, verdict in self._verdicts() if verdict.evict]
         if pending:
             self.inv.complain(
@@ -261,8 +281,6 @@ class _Drain:
             )
         for name in pending:
             self.inv.complain(f"pod/{name}")
-        if late and self.timeout != self.inv.flags["timeout"]:
-            self.inv.complain("k8slab: the lab stopped waiting. Without --timeout, a real kubectl drain waits forever")
 
     def _request(self, pod: dict[str, Any]) -> None:
         inv, metadata = self.inv, pod["metadata"]
@@ -276,6 +294,18 @@ class _Drain:
         inv.access.delete(
             resource, metadata["name"], metadata["namespace"], metadata["uid"], dry_run=dry_run, **options
         )
+
+
+def _state(pods: list[dict[str, Any]], blocked: set[str], server: Any) -> Hashable:
+    """Return what a drain waits for: its Pods' phases, and the budgets that refuse evictions in some namespaces."""
+    uids = {pod["uid"] for pod in pods}
+    phases = [(pod.metadata.uid, pod.status.phase) for pod in server.peek_all("pods") if pod.metadata.uid in uids]
+    refusing = [
+        budget.metadata.uid
+        for budget in server.peek_all("poddisruptionbudgets", group="policy")
+        if budget.metadata.namespace in blocked and not (budget.status and budget.status.disruptionsAllowed)
+    ]
+    return frozenset(phases), frozenset(refusing)
 
 
 def _grouped(verdicts: list[tuple[dict[str, Any], _Verdict]], field: str) -> list[str]:

@@ -8,7 +8,7 @@ from typing import Any
 from k8slab.programs.kubectl import eventlist, tabular
 from k8slab.programs.kubectl.access import plain, with_kind, without_managed_fields
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError
+from k8slab.programs.kubectl.failure import STOPPED_WATCHING, CommandError
 from k8slab.programs.kubectl.flags import ALL_NAMESPACES, PRINT, boolean, integer, several, text
 from k8slab.programs.kubectl.gosort import sorted_as_go
 from k8slab.programs.kubectl.printers import Printer
@@ -31,16 +31,19 @@ def run(inv: Any) -> Steps[None]:
     watch = inv.access.watch(resource, collector.receive, where, fields=fields) if inv.flags["watch"] else None
     found = [event for event in inv.access.list(resource, where, fields=fields) if _wanted(inv, event)]
     found = sorted_as_go(found, lambda one, other: eventlist.moment(one) < eventlist.moment(other))
+    is_stopped = False
     if watch is not None:
         known = {event["metadata"]["resourceVersion"] for event in found}
         fresh = partial(_fresh, inv, collector, known)
         if not goes_on(inv, lambda: _print(inv, printer, fresh()), watch.stop):
-            yield from follow(inv, lambda: len(collector.events))
+            is_stopped = yield from follow(inv, lambda: len(collector.events))
             watch.stop()
         found += fresh()
     if not found and watch is None:
         inv.complain("No events found" + ("." if inv.all_namespaces else f" in {inv.namespace} namespace."))
     _print(inv, printer, found)
+    if is_stopped:
+        inv.complain(STOPPED_WATCHING)
 
 
 def _fresh(inv: Any, collector: Collector, known: set[str]) -> list[dict[str, Any]]:

@@ -6,14 +6,12 @@ from typing import Any
 
 from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError
+from k8slab.programs.kubectl.failure import CommandError, still_running
 from k8slab.programs.kubectl.flags import period, several
 from k8slab.programs.kubectl.sessions import ENDED, STREAMS, Conversation, check, find_pod, open_session, phase
 from k8slab.programs.kubectl.terminal import Silence, explain, talk, wants_typing
 from k8slab.programs.kubectl.verbs.logs import container_of
 from k8slab.programs.kubectl.waiting import Steps
-
-INTERRUPTED = 130
 
 
 def run(inv: Any) -> Steps[None]:
@@ -33,8 +31,7 @@ def run(inv: Any) -> Steps[None]:
         way = Silence
     status = yield from open_session(inv, "exec", pod, options, way).to_end()
     if status is None:
-        inv.complain("interrupted: the command keeps running in the container")
-        raise CommandError(f"command terminated with exit code {INTERRUPTED}", INTERRUPTED, plain=True)
+        raise still_running("the command")
     check(status)
 
 

@@ -11,7 +11,7 @@ from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.access import plain, with_kind, without_managed_fields
 from k8slab.programs.kubectl.builder import Target
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError, UsageError, raise_all
+from k8slab.programs.kubectl.failure import STOPPED_WATCHING, CommandError, UsageError, raise_all
 from k8slab.programs.kubectl.flags import ALL_NAMESPACES, FILES, PRINT, SELECTOR, boolean, integer, several, text
 from k8slab.programs.kubectl.printers import (
     GET_FORMATS,
@@ -286,12 +286,15 @@ class _Watching:
                 self._show(events, human)
             events.clear()
 
+        is_stopped = False
         if not goes_on(self.inv, show, watch.stop):
             try:
-                yield from follow(self.inv, lambda: len(collector.events))
+                is_stopped = yield from follow(self.inv, lambda: len(collector.events))
             finally:
                 watch.stop()
         show()
+        if is_stopped:
+            self.inv.complain(STOPPED_WATCHING)
 
     def _fields(self) -> str:
         own = f"metadata.name={self.target.name}" if self.target.name is not None else ""

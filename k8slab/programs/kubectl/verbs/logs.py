@@ -8,7 +8,7 @@ from k8slab.base.sim.clock import MINUTE, SECOND
 from k8slab.errors import ApiError
 from k8slab.programs.kubectl import builder, duration
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError, UsageError
+from k8slab.programs.kubectl.failure import CommandError, UsageError, still_running
 from k8slab.programs.kubectl.flags import SELECTOR, boolean, integer, period, text
 from k8slab.programs.kubectl.podspec import all_containers
 from k8slab.programs.kubectl.waiting import Steps, is_live
@@ -222,17 +222,23 @@ def _follow(inv: Any, streams: list[tuple[Pod, str]], shown: list[str]) -> Steps
         return sum(len(text) for text in texts)
 
     ends = all(pod["spec"].get("restartPolicy", "Always") != "Always" for pod, _ in streams)
-    if not goes_on(inv, progress, is_over=lambda: all(_has_ended(inv, *each) for each in streams)):
-        yield from follow(inv, progress, LONGEST if ends else ENOUGH)
+    if goes_on(inv, progress, is_over=lambda: all(_has_ended(inv, *each) for each in streams)):
+        return
+    is_stopped = yield from follow(inv, progress, LONGEST if ends else ENOUGH)
+    if is_stopped and not all(_has_ended(inv, *each, is_exact=True) for each in streams):
+        progress()
+        raise still_running("the container", "To follow its log for a set time, use --request-timeout")
 
 
-def _has_ended(inv: Any, pod: Pod, container: str) -> bool:
+def _has_ended(inv: Any, pod: Pod, container: str, is_exact: bool = False) -> bool:
+    """Return whether a Pod has ended or, in a terminal or with `is_exact`, whether the followed container has."""
     metadata = pod["metadata"]
     try:
         found = inv.access.get(inv.access.scheme.resource("pods"), metadata["name"], metadata["namespace"])
     except ApiError as error:
         return error.code == 404
-    if is_live(inv) and (_running(found, container) is None or _running(found, container) != _running(pod, container)):
+    running = _running(found, container)
+    if (is_exact or is_live(inv)) and (running is None or running != _running(pod, container)):
         return True
     return found["metadata"]["uid"] != metadata["uid"] or found["status"].get("phase") in ("Succeeded", "Failed")
 

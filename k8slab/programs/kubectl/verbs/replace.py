@@ -15,7 +15,7 @@ from k8slab.programs.kubectl.lastapplied import last_applied, with_annotation
 from k8slab.programs.kubectl.manifests import Info
 from k8slab.programs.kubectl.printers import Printer
 from k8slab.programs.kubectl.raw import raw_send
-from k8slab.programs.kubectl.verbs.delete import remove, timed_out, wait_gone
+from k8slab.programs.kubectl.verbs.delete import not_gone, remove, wait_gone
 from k8slab.programs.kubectl.waiting import Steps
 
 
@@ -33,8 +33,9 @@ def run(inv: Any) -> Steps[None]:
     if not infos and not errors:
         raise CommandError("no objects passed to replace")
     if inv.flags["force"]:
-        remaining = yield from wait_gone(inv, _delete_all(inv, infos, errors), Deadline(inv))
-        errors += map(timed_out, remaining)
+        deleted, deadline = _delete_all(inv, infos, errors), Deadline(inv)
+        remaining = yield from wait_gone(inv, deleted, deadline)
+        errors += not_gone(remaining, deadline)
         infos = [info for info in infos if info not in remaining]
     elif inv.dry_run != "client":
         infos, errors = builder.named(infos, errors, "replacing")

@@ -14,7 +14,7 @@ from k8slab.programs.kubectl.command import Command
 from k8slab.programs.kubectl.deadline import Deadline, stored
 from k8slab.programs.kubectl.describe.template import describe_template
 from k8slab.programs.kubectl.describe.writer import Writer
-from k8slab.programs.kubectl.failure import CommandError, raise_all
+from k8slab.programs.kubectl.failure import CommandError, StoppedWaiting, raise_all
 from k8slab.programs.kubectl.flags import DRY_RUN, FILES, PRINT, SELECTOR, Flag, boolean, integer, manager, period
 from k8slab.programs.kubectl.lastapplied import ANNOTATION as LAST_APPLIED
 from k8slab.programs.kubectl.manifests import Info
@@ -69,8 +69,11 @@ def _follow_status(inv: Any, info: Info) -> Steps[None]:
 
 
 def _await_news(info: Info, collector: Collector, seen: int, deadline: Deadline) -> Steps[None]:
-    if not (yield from deadline.wait(lambda: len(collector.events) > seen, partial(_stored_state, info))):
+    if (yield from deadline.wait(lambda: len(collector.events) > seen, partial(_stored_state, info))):
+        return
+    if deadline.is_from_flag:
         raise CommandError("timed out waiting for the condition")
+    raise StoppedWaiting(f"the rollout of {info.label}")
 
 
 def _state(obj: dict[str, Any]) -> Hashable:

@@ -7,7 +7,7 @@ from typing import Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.errors import ApiError
 from k8slab.programs.kubectl import duration
-from k8slab.programs.kubectl.failure import CommandError
+from k8slab.programs.kubectl.failure import INTERRUPTED, CommandError, StoppedWaiting, still_running
 from k8slab.programs.kubectl.sessions import ENDED, phase
 from k8slab.programs.kubectl.verbs.attach import attach
 from k8slab.programs.kubectl.waiting import Steps
@@ -39,24 +39,27 @@ def stay(inv: Any, pod: Pod) -> Steps[None]:
     A Pod that does not exit is kept even with --rm, because on a real cluster the user would inspect it from another
     terminal.
     """
-    metadata, goes_on = pod["metadata"], False
+    name, namespace = pod["metadata"]["name"], pod["metadata"]["namespace"]
+    is_kept = not inv.flags["rm"]
     try:
-        goes_on = not (yield from _stay(inv, _Watched(inv, pod)))
+        if (yield from _stay(inv, _Watched(inv, pod))):
+            return
+        is_kept = is_kept or inv.flags["restart"] != "Always"
+        if is_kept:
+            raise still_running("the Pod", f"To stop it, run `kubectl delete pod {name}`")
+        raise StoppedWaiting("the Pod to exit", "If it exits by itself, add --restart=Never", INTERRUPTED)
     except (GeneratorExit, Interrupted):
-        inv.flags["rm"] = False  # Ctrl-C kills kubectl before it can delete the Pod.
+        is_kept = True  # Ctrl-C kills kubectl before it can delete the Pod.
         raise
     finally:
-        if goes_on:
-            name = metadata["name"]
-            inv.complain(f"k8slab: the Pod keeps running. To stop it, run `kubectl delete pod {name}`")
-        elif inv.flags["rm"]:
-            inv.access.delete(inv.access.scheme.resource("pods"), metadata["name"], metadata["namespace"])
-            inv.print(f'pod "{metadata["name"]}" deleted from {metadata["namespace"]} namespace')
+        if not is_kept:
+            inv.access.delete(inv.access.scheme.resource("pods"), name, namespace)
+            inv.print(f'pod "{name}" deleted from {namespace} namespace')
             yield inv.until(_Watched(inv, pod).gone, MEANWHILE)  # the time a user takes to type the next command
 
 
 def _stay(inv: Any, watched: _Watched) -> Steps[bool]:
-    """Wait for the Pod and attach to it. Return whether it exited or is not expected to."""
+    """Wait for the Pod and attach to it. Return False if the lab has stopped waiting for it to exit."""
     inv.flags.setdefault("container", "")
     timeout = duration.parse(inv.flags["pod-running-timeout"])
     if not (yield from watched.until(("Running", *ENDED), timeout)):
@@ -66,10 +69,11 @@ def _stay(inv: Any, watched: _Watched) -> Steps[bool]:
     ends = inv.flags["restart"] != "Always"
     if phase(pod) in ENDED:
         inv.write(inv.access.logs(metadata["name"], metadata["namespace"], {}))
-    elif not (yield from _attached(inv, pod, ends)) and ends:
+    elif not (yield from _attached(inv, pod, ends)):
         return False
     if ends:
-        yield from watched.until(ENDED, LONGEST)
+        if not (yield from watched.until(ENDED, LONGEST)):
+            return False
         _leave(watched.pod())
     return True
 
