@@ -61,8 +61,6 @@ class Core(LearnersCode):
     _file_digests: Mapping[str, str] = {}
     """The digest of each real file when this lab last copied or saved it."""
     _downloads = _is_exam = False
-    _journals_requests = False
-    """Whether the requests of curl and other clients on a node are journalled. A task would count them as changes."""
     _has_cells = True
     """Whether the user can run Python. In the sandbox they cannot, so messages and views name no Python calls."""
     _prepared_entries = 0

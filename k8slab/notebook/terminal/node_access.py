@@ -218,7 +218,7 @@ class NodeAccess:
     def _connect(self, query: queries.PortQuery[Any]) -> Any:
         """Route a connection from the node to a forwarded port, etcd or the network, and return the reply.
 
-        Writes to etcd are recorded in the journal.
+        Every request is recorded in the journal, because even a GET can change an application's data.
         """
         sessions: Any = self.lab.cluster.sessions
         if self._is_held(query.host, query.port):
@@ -226,7 +226,7 @@ class NodeAccess:
             self.background.note_connection(query.port)
             query = replaced(query, host="127.0.0.1", port=port)
             # `kubectl proxy` has no Pod, and its API requests are journalled anyway.
-            if (pod := getattr(forward.worker, "pod", None)) and self._is_journalled(query):
+            if (pod := getattr(forward.worker, "pod", None)) and isinstance(query, queries.Exchange):
                 with suppress(ApiError):  # the Pod has ended
                     return sessions.send_from(pod.spec.nodeName, query, [pod.metadata.namespace, pod.metadata.name])
             return forward.worker.ask(query)
@@ -236,7 +236,7 @@ class NodeAccess:
         if isinstance(query, queries.Exchange) and query.request.protocol == "etcd" and changes(query.request.body):
             host, port, request = astuple(query)
             return self.lab.cluster.faults.tell_etcd(kubelet.node.name, host, str(port), request.body, str(request.tls))
-        if self._is_journalled(query):
+        if isinstance(query, queries.Exchange):
             return sessions.send_from(self.machine.name, query, [])
         return kubelet.world.ask(None, query)
 
@@ -249,10 +249,6 @@ class NodeAccess:
         forward, port = self._open()[query.port]
         if pod := getattr(forward.worker, "pod", None):
             user_requests.note(network, query, answer, node=node, forward=(pod, port))
-
-    def _is_journalled(self, query: queries.PortQuery[Any]) -> bool:
-        """Tell whether a request goes into the journal. The sandbox needs that to replay an application's data."""
-        return isinstance(query, queries.Exchange) and getattr(self.lab, "_journals_requests", False)
 
     def _is_held(self, host: str, port: int) -> bool:
         """Return whether a background command such as `kubectl port-forward` listens on a host and port."""
