@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import copy
 import gc
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any, Protocol, Self
 
 from msgspec.structs import astuple
@@ -19,14 +19,15 @@ from k8slab.base.sim.not_simulated import MAX_RESULTS, Isolated, NotSimulated
 from k8slab.programs.containers.file_changes import FileChanges
 from k8slab.programs.containers.webserver import unhidden
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.appended_files import Appends, thinned, whole
+from k8slab.programs.runtime.appended_files import Appends, after_write, appended_text, as_append, thinned, whole
 from k8slab.programs.runtime.budget import MEMORY, PROCESS_STEPS, Budget
 from k8slab.programs.runtime.console import EOF, SCREEN, SIZE, TEXT, Arrival, Input, Terminal, add_input, first_at
 from k8slab.programs.runtime.dialects import SHELLS
 from k8slab.programs.runtime.distribution import files_of
 from k8slab.programs.runtime.exchange import Answer
+from k8slab.programs.runtime.filesystem import MARK, Attributes
 from k8slab.programs.runtime.identity import ROOT, Identity
-from k8slab.programs.runtime.mounts import Mount, uncovered
+from k8slab.programs.runtime.mounts import Mount, mount_of, uncovered
 from k8slab.programs.runtime.outcome import FOREVER, MAX_STEPS, STEP, Effect, Outcome
 from k8slab.programs.runtime.packages import commands_of
 from k8slab.programs.runtime.plugin import Command
@@ -35,7 +36,7 @@ from k8slab.programs.runtime.queries import Ask, Query
 from k8slab.programs.runtime.resolver import CONFIGURATION, HOSTS
 from k8slab.programs.runtime.sockets import ACCEPTED
 from k8slab.programs.runtime.wakeups import Wakeups
-from k8slab.programs.shell.endless import endless, is_felt, only_asks
+from k8slab.programs.shell.endless import endless, is_felt, may_read_files, only_asks
 
 with lazy_imports(globals()):
     from k8slab.programs.containers.placeholder_page import PlaceholderPage
@@ -105,7 +106,7 @@ class Execution:
     Attributes:
         arrivals: the input received on standard input; None if it has no stdin.
         outside: external writes to its file system, as `(offset, path, text)`.
-        appends: the writes of its script's last run that were appends, if it shares a volume.
+        appends: the writes of its script's last run that were appends, if others can write to its files.
         said: its log lines about requests, as (lab time, line).
         served: the number of requests that it has served.
         left: (lab time, exit code) if a request made it exit.
@@ -315,12 +316,30 @@ class Execution:
 
     def touch(self, path: str, text: str | None, now: int) -> None:
         """Record an external write to a file of the container; None removes the file."""
+        is_noticed = path == ACCEPTED or not (self._only_serves() or self._only_writes_to(path, text))
         self.outside.append((now - self.started + 1, path, whole(text)))
         if len(self.outside) > self._thin_at:
             self.outside = thinned(self.outside)
             self._thin_at = max(MAX_WRITES, len(self.outside) * 9 // 8)  # The last version of each file stays.
-        if path == ACCEPTED or not self._only_serves():
+        if is_noticed:
             self.forget(now)
+
+    def _only_writes_to(self, path: str, text: str | None) -> bool:
+        """Return whether the script reads no file, and a write changes only a known file's content or time.
+
+        The script then makes the same appends as before, so it need not run again.
+        """
+        if self.script is None or self.shared or self.neighbour or text is None or may_read_files(self.script):
+            return False
+        before = next((known for _, name, known in reversed(self.outside) if name == path), None)
+        if before is None or mount_of(self.mounts, path.removesuffix(MARK)) is None or not self._records_appends:
+            return False
+        return path[-1:] != MARK or Attributes.parse(before)[:4] == Attributes.parse(text)[:4]
+
+    @property
+    def _records_appends(self) -> bool:
+        """Whether another process can write to the same files."""
+        return bool(self.shared or self.neighbour) or any(not mount.read_only for mount in self.mounts)
 
     def _only_serves(self) -> bool:
         """Return whether the script only serves requests forever, regardless of its files."""
@@ -379,14 +398,35 @@ class Execution:
         changes = self._file_changes
         if changes is None or changes.until > now or not changes.is_from(sources, counts):
             changes = self._file_changes = FileChanges(sources, counts)
-        changes.add(self.effects("file", now, changes.until), now)
+        changes.add(self.effects("file", now, changes.until), now, self.started)
         return changes.applied_to(files)
 
     def versions(self, path: str, until: int) -> list[tuple[int, str | None]]:
         """Return each version of a file since the start, with its time in Unix microseconds. None means removed."""
-        later = [(at, text) for at, name, text in self.effects("file", until) if name == path]
-        texts = [(self.started, self.image_files().get(path)), *later]
-        return [(self.wall + at - self.started, whole(text)) for at, text in texts]
+        found = [(self.wall, self.image_files().get(path))]
+        for at, name, text in self.effects("file", until):
+            if name == path:
+                content = after_write(found[-1][1] or "", text) if at > self.started else whole(text)
+                found.append((self.wall + at - self.started, content))
+        return found
+
+    def last_writes(self, path: str, now: int) -> Iterator[tuple[int, str | None]]:
+        """Yield the lab time of each write to a file, the newest first, with the text that it appended or None."""
+        until, period = now, SECOND
+        while until >= self.started and self.running is None:
+            for at, name, text in reversed(self.effects("file", until, until - period)):
+                # An external write of the moment `until` is stamped a microsecond later, so two periods have it.
+                if name == path and (at <= until or until == now):
+                    yield at, appended_text(text)
+            until, period = until - period, 2 * period
+
+    def marked(self, at: int, path: str, text: Any) -> Any:
+        """Return the content of the script's write at a lab time, marked if it is an append."""
+        counts = self.appends.get((at - self.started, path, len(text))) if text is not None else None
+        return as_append(text, counts[-1]) if counts else text
+
+    def _marked(self, writes: list[tuple[int, Any, Any]]) -> list[tuple[int, Any, Any]]:
+        return [(at, path, self.marked(at, path, text)) for at, path, text in writes] if self.appends else writes
 
     def effects(self, kind: str, until: int, since: int = -FOREVER) -> list[tuple[int, Any, Any]]:
         """Return the effects of one kind after `since` and up to `until`, as (lab time, value, detail).
@@ -396,24 +436,26 @@ class Execution:
         if kind != "file":
             return self._own_effects(kind, until, since)
         theirs = self.shared.writes(self, until, since) if self.shared is not None else []
-        own = self.own_writes(until, since)
+        own = self._own_effects("file", until, since)
+        own = self._with_outside(self._marked(own) if self.neighbour is None else own, until, since)
         return sorted([*theirs, *own], key=when) if theirs else own
 
     def own_writes(self, until: int, since: int = -FOREVER) -> list[tuple[int, Any, Any]]:
         """Return the script's writes and direct external writes to the container, as (lab time, path, text)."""
-        found = self._own_effects("file", until, since)
-        if self.outside:
-            # `touch` stamps a write one microsecond later, so include that to make it visible now.
-            stamped = ((self.started + at, path, text) for at, path, text in self.outside)
-            found.extend(write for write in stamped if since < write[0] <= until + 1)
-            found.sort(key=when)
-        return found
+        return self._with_outside(self._own_effects("file", until, since), until, since)
 
-    def written_so_far(self) -> list[tuple[str, str | None]]:
-        """Return the files that the script has written so far in its current run."""
+    def _with_outside(self, own: list[tuple[int, Any, Any]], until: int, since: int) -> list[tuple[int, Any, Any]]:
+        if not self.outside:
+            return own
+        # `touch` stamps a write one microsecond later, so include that to make it visible now.
+        stamped = ((self.started + at, path, text) for at, path, text in self.outside)
+        return sorted([*(write for write in stamped if since < write[0] <= until + 1), *own], key=when)
+
+    def written_so_far(self) -> list[tuple[int, str, Any]]:
+        """Return what the script has written so far in its current run, as (lab time, path, text)."""
         told = self._point[1] if self._point is not None else []
         effects = self.running.effects if self.running is not None else []
-        return [(path, text) for _, kind, path, text in (*told, *effects) if kind == "file"]
+        return [(self.started + at, path, text) for at, kind, path, text in (*told, *effects) if kind == "file"]
 
     @property
     def predictable_until(self) -> int:
@@ -561,8 +603,10 @@ class Execution:
         point, told = self._point or (None, [])
         others = self._others(limit)
         if point is not None:
+            others = [write for write in others if write[0] > point.state["now"]]
+        if point is not None and (self.neighbour or self).shared is not None:
             # The checkpoint may lack earlier appends, so the script gets each file's whole content.
-            others = [(at, path, whole(text)) for at, path, text in others if at > point.state["now"]]
+            others = [(at, path, whole(text)) for at, path, text in others]
         since = 0 if point is None else point.state["now"]
         shell = Shell(
             self.env,
@@ -591,7 +635,8 @@ class Execution:
         shell.image = (self.neighbour or self).image
         if self.shared is not None:
             shell.wakeups = self._wakeups = Wakeups()
-            shell.appends = self.appends = {}
+        if self._records_appends:
+            shell.appends = self.appends = self.appends if point is not None else {}
         if glides:
             shell.glide = self._glide
         typed = any(arrival.kind != EOF for arrival in self.arrivals or ())
@@ -703,7 +748,7 @@ class Execution:
     def foreign_writes(self, until: int, since: int) -> list[tuple[int, Any, Any]]:
         """Return the writes that a process started beside this one sees, except direct external writes."""
         theirs = self.shared.writes(self, until, since) if self.shared is not None else []
-        return [*theirs, *self._own_effects("file", until, since)]
+        return [*theirs, *self._marked(self._own_effects("file", until, since))]
 
 
 def when(event: tuple[Any, ...]) -> int:

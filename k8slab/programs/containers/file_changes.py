@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from k8slab.programs.runtime.appended_files import whole
+from k8slab.programs.runtime.appended_files import appended_text, whole
 from k8slab.programs.runtime.outcome import FOREVER
 
 
@@ -22,21 +22,30 @@ class FileChanges:
     {'/c': 'kept', '/b': 'new'}
     """
 
-    __slots__ = ("_counts", "_removed", "_sources", "_written", "until")
+    __slots__ = ("_appended", "_counts", "_removed", "_sources", "_written", "until")
 
     def __init__(self, sources: tuple[object, ...] = (), counts: tuple[int, ...] = ()) -> None:
         self._sources, self._counts = sources, counts
         self._written: dict[str, Any] = {}
         self._removed: set[str] = set()
+        self._appended: dict[str, list[str]] = {}
         self.until = -FOREVER
 
     def is_from(self, sources: tuple[object, ...], counts: tuple[int, ...]) -> bool:
         """Return whether the writes still come from the same unchanged objects."""
         return counts == self._counts and all(one is other for one, other in zip(sources, self._sources, strict=True))
 
-    def add(self, writes: Iterable[tuple[int, str, Any]], until: int) -> None:
-        """Apply the next writes, as (lab time, path, content). None removes a file."""
-        for _, path, content in writes:
+    def add(self, writes: Iterable[tuple[int, str, Any]], until: int, started: int = -FOREVER) -> None:
+        """Apply the next writes, as (lab time, path, content). None removes a file.
+
+        An append keeps what others have appended, unless it precedes the lab time `started`: the initial files may
+        already have it.
+        """
+        for at, path, content in writes:
+            if at > started and (suffix := appended_text(content)) is not None:
+                self._appended.setdefault(path, []).append(suffix)
+                continue
+            self._appended.pop(path, None)
             if content is None:
                 self._written.pop(path, None)
                 self._removed.add(path)
@@ -50,4 +59,7 @@ class FileChanges:
         for path in self._removed:
             changed.pop(path, None)
         changed.update((path, whole(content)) for path, content in self._written.items())
+        for path, parts in self._appended.items():
+            parts[:] = ["".join(parts)]
+            changed[path] = changed.get(path, "") + parts[0]
         return changed

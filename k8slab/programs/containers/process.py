@@ -16,7 +16,7 @@ from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
 from k8slab.programs.containers.execution import EXEC_LIMIT, LOOK_AHEAD
 from k8slab.programs.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
-from k8slab.programs.containers.webserver import respond
+from k8slab.programs.containers.webserver import current_files, respond
 from k8slab.programs.runtime import queries
 from k8slab.programs.runtime.appended_files import whole
 from k8slab.programs.runtime.budget import REQUEST_STEPS, Budget, OutOfMemory, OutOfSteps
@@ -288,7 +288,7 @@ class Process(Consumption):
         ):
             return *verdict, 0
         names = program.checks if program else self.program.checks
-        files, own = self.files_at(now), Inquiry(self.program.ports)
+        files, own = current_files(self, now), Inquiry(self.program.ports)
         shell = Shell(
             self.env,
             files,

@@ -142,7 +142,8 @@ class Speech(RunningServers):
     def events(self, until: int, since: int = 0) -> list[tuple[int, str, Any]]:
         """Return the process's output and side effects in time order, as (lab time, kind, value).
 
-        The kinds are `out`, `err`, `file`, `signal`, `reload` (with the reloaded server), `serve` (with a starting
+        The kinds are `out`, `err`, `file` (with the time, path and content), `signal`,
+        `reload` (with the reloaded server), `serve` (with a starting
         server and its command line), `quit` (with an exiting server), `memory` (bytes) and `cpu` (millicores), each
         with an amount and its end in lab time, and `screen` (with a request for an editor or pager).
 
@@ -164,7 +165,7 @@ class Speech(RunningServers):
             elif kind in ("out", "err", MAIN, "signal", "reload", "quit", "screen"):
                 found.append((at, kind, value))
             elif kind == "file":
-                found.append((at, kind, (value, detail)))
+                found.append((at, kind, (at, value, detail)))
             elif kind in ("memory", "cpu"):
                 found.append((at, kind, (value, FOREVER if detail is None else self.started + detail)))
             elif kind == "serve":

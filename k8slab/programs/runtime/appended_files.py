@@ -72,9 +72,15 @@ def after_write(before: Any, text: Any) -> Any:
     >>> after_write("a b ", as_append("a c", 1)), after_write("a b ", "a c")
     ('a b c', 'a c')
     """
+    suffix = appended_text(text)
+    return whole(text) if suffix is None else str(before) + suffix
+
+
+def appended_text(text: Any) -> str | None:
+    """Return what a write has appended to a file, or None if it is not marked as an append."""
     if type(text) is not Version or text.appended is None:
-        return whole(text)
-    return str(before) + text.held[0][text.length - text.appended : text.length]
+        return None
+    return text.held[0][text.length - text.appended : text.length]
 
 
 def added(before: Any, after: Any) -> str:

@@ -333,9 +333,14 @@ class Disk:
     def append_to(self, path: str, text: str) -> None:
         """Append to a file, and create it if it is missing. Raise Refused if that is not allowed."""
         content = self.files.get(path, "") + text
+        earlier = len(self.effects)
         self.store(path, content)
-        if self.appends is not None:
-            self.appends.setdefault((self.now, path, len(content)), []).append(len(text))
+        if self.appends is None:
+            return
+        # A write is recorded under the target of a link, and under each path at which its volume is mounted.
+        for _, kind, written, _ in self.effects[earlier:]:
+            if kind == "file" and written[-1:] != MARK:
+                self.appends.setdefault((self.now, written, len(content)), []).append(len(text))
 
     def bounded(self, text: str) -> str:
         """Return `text` unchanged, or raise OutOfMemory if it is too long for a variable or file."""

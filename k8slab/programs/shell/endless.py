@@ -20,6 +20,12 @@ _HARMLESS = (
 _FELT = ("kill", "pkill", "killall", "stress", "stress-ng")
 #: Commands that use disk space. A loop of them without a pause only generates load, and is too fast to simulate.
 _FILLING = ("dd", "fallocate")
+#: Commands that read no file, if they get no pattern for file names and no redirected input.
+_WRITING = re.compile(
+    r"(sleep|usleep|true|false|:|echo|printf|hostname|seq|let|expr|break|continue|exit|wait|export|touch|sync)( |$)"
+    r"|$|mkdir -p |tee -a \S+$|tail -f /dev/null$|set -[eux]+$"
+    r"|date( -u)?( \+.*| -I\w*| \$)?$|(\[|test) (?!.*-[a-zA-Z] )"
+)
 #: Commands that only wait.
 _WAITING = re.compile(r"true|:|sleep \d+(\.\d+)?[smhd]?")
 
@@ -118,6 +124,29 @@ def only_waits(node: Node) -> bool:
     if node[0] != "cmd" or node[1] or node[3] or any(len(word) != 1 or word[0][0] != "text" for word in node[2]):
         return False
     return bool(_WAITING.fullmatch(" ".join(word[0][1] for word in node[2])))
+
+
+@lru_cache(maxsize=1024)
+def may_read_files(node: Node) -> bool:
+    """Return whether a script may depend on a file's content or on a directory's entries.
+
+    >>> from k8slab.programs.shell.syntax import parse
+    >>> may_read_files(parse("while true; do echo $(date) >> /data/log; sleep 1; done"))
+    False
+    >>> [may_read_files(parse(each)) for each in ("cat /a", "[ -f /a ]", "echo /a/*", "echo $(< /a)")]
+    [True, True, True, True]
+    """
+    if node[:1] == ("cmd",) and len(node) > 4:
+        words = [word[0][1] if len(word) == 1 and word[0][0] == "text" else "$" for word in node[2]]
+        if not _WRITING.match(" ".join(words)):
+            return True
+        is_test = words[:1] == ["["]
+        return any(map(may_read_files, (node[1], node[2][is_test:], node[3])))
+    if node[:1] == ("text",) and len(node) == 3:
+        return not node[2] and any(sign in node[1] for sign in "*?[")
+    if node[:1] == ("holds",) or node[1:2] in (("<",), ("<>",)):
+        return True
+    return any(may_read_files(part) for part in node if isinstance(part, tuple))
 
 
 def _harmless(node: Any) -> bool:

@@ -113,8 +113,10 @@ class Redirections(Expansion):
                 raise Refused(path, "Is a directory")
             if operator == ">" and "C" in self.options and path in self.files:
                 raise Refused(path, "cannot overwrite existing file" if self.dialect == "bash" else "File exists")
-            if operator != ">>" or path not in self.files:
+            if operator != ">>":
                 self.store(path, "")
+            elif path not in self.files:
+                self.append_to(path, "")  # Another process may create the file at the same time.
             elif reason := self.denial(path):
                 raise Refused(path, reason)
         except Refused as refusal:

@@ -1,5 +1,7 @@
 """Volumes that several Pods mount: each Pod sees what the others write, whether or not anyone runs `kubectl exec`."""
 
+from itertools import pairwise
+
 import pytest
 
 from k8slab import Lab
@@ -83,6 +85,131 @@ def test_two_pods_append_to_one_file(lab):
     lab.run("1m")
     lines = lab.kubectl("exec a -- cat /site/log", echo=False).stdout.split()
     assert sorted(lines) == ["a1", "a2", "a3", "a4", "b1", "b2", "b3", "b4"]
+
+
+def appender(name, count=0):
+    """Return a script that appends the time, a name and a line number each second, `count` times or forever."""
+    condition = f"[ $n -lt {count} ]" if count else "true"
+    return f'n=0; while {condition}; do n=$((n+1)); echo "$(date +%s) {name} $n" >> /site/log; sleep 1; done'
+
+
+def counts(text):
+    """Return the number of lines of each appender, after checking that none is missing, repeated or out of order."""
+    rows = [line.split() for line in text.splitlines()]
+    assert all(int(later[0]) >= int(row[0]) - 1 for row, later in pairwise(rows))
+    numbers = {name: [int(row[2]) for row in rows if row[1] == name] for _, name, _ in rows[:300] + rows[-300:]}
+    assert all(found == list(range(1, len(found) + 1)) for found in numbers.values())
+    return {name: len(found) for name, found in numbers.items()}
+
+
+def log_in(lab, pod):
+    return lab.kubectl(f"exec {pod} -- cat /site/log", echo=False).stdout
+
+
+def start_containers(lab, name, scripts, source=CLAIM):
+    mounts = [{"name": "site", "mountPath": "/site"}]
+    containers = [
+        {"name": f"c{number}", "image": "alpine", "command": ["sh", "-c", script], "volumeMounts": mounts}
+        for number, script in enumerate(scripts)
+    ]
+    spec = {"containers": containers, "volumes": [{"name": "site", **source}]}
+    lab.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": spec}, echo=False)
+
+
+@pytest.mark.parametrize("source", [CLAIM, {"hostPath": {"path": "/srv/site"}}], ids=["claim", "hostPath"])
+def test_pods_that_append_each_second_lose_no_line(lab, source):
+    for name in "abc":
+        start_containers(lab, name, [appender(name)], source)
+    for seconds in (30, 200, 1500):
+        lab.run(f"{seconds - lab.now}s")
+        found = counts(log_in(lab, "a"))
+        assert found.keys() == set("abc") and all(seconds - 20 < count <= seconds for count in found.values())
+
+
+def test_the_lines_of_pods_that_have_ended_stay(lab):
+    start(lab, "a", "alpine", "/site", script=appender("a", 300) + "; sleep 1d")
+    start(lab, "b", "alpine", "/site", script=appender("b", 200) + "; sleep 1d")
+    lab.run("230s")
+    lab.kubectl("delete pod b", echo=False)
+    lab.run("1m")
+    lab.kubectl("delete pod a", echo=False)
+    start(lab, "c", "alpine", "/site", script="sleep 1d")
+    assert counts(log_in(lab, "c")) == {"a": 300, "b": 200}
+
+
+@pytest.mark.parametrize("extra", ["", "; wc -l /site/log", "; nc -z 127.0.0.1 80"], ids=["plain", "read", "request"])
+@pytest.mark.parametrize("pods", [["a", "b"], ["ab"], ["ab", "c"]], ids="+".join)
+def test_containers_that_append_lose_no_line(lab, pods, extra):
+    for pod in pods:
+        scripts = [appender(name, 100).replace("; sleep 1", f"{extra}; sleep 1") + "; sleep 1d" for name in pod]
+        start_containers(lab, pod, scripts)
+    lab.run("150s")
+    assert counts(log_in(lab, pods[0])) == dict.fromkeys("".join(pods), 100)
+
+
+@pytest.mark.parametrize("extra", ["", "; nc -z 127.0.0.1 80"], ids=["plain", "request"])
+def test_a_command_that_appends_beside_pods_loses_no_line(lab, extra):
+    for name in "ab":
+        start(lab, name, "alpine", "/site", script=appender(name, 300) + "; sleep 1d")
+    lab.run("3m")
+    script = appender("exec", 40).replace("; sleep 1", f"{extra}; sleep 1")
+    assert lab.kubectl(["exec", "a", "--", "sh", "-c", script], echo=False).exit_code == 0
+    lab.run("3m")
+    assert counts(log_in(lab, "b")) == {"a": 300, "b": 300, "exec": 40}
+
+
+def test_a_file_that_is_emptied_keeps_only_later_lines(lab):
+    start(lab, "a", "alpine", "/site", script=appender("a", 400) + "; sleep 1d")
+    start(lab, "b", "alpine", "/site", script="sleep 300; echo fresh > /site/log; sleep 1d")
+    lab.run("7m")
+    first, *rest = log_in(lab, "a").splitlines()
+    numbers = [int(line.split()[2]) for line in rest]
+    assert first == "fresh" and 310 < numbers[0] < 325 and numbers == list(range(numbers[0], 401))
+
+
+def test_appends_survive_in_a_lab_that_was_opened_from_its_state(lab):
+    for name in "ab":
+        start(lab, name, "alpine", "/site", script=appender(name, 400) + "; sleep 1d")
+    lab.run("250s")
+    opened = Lab._of(load(map(encode_json, dump(lab.cluster))))
+    opened.run("5m")
+    assert counts(log_in(opened, "a")) == {"a": 400, "b": 400}
+
+
+def test_only_a_script_that_reads_is_told_that_it_sees_writes_late(lab):
+    start(lab, "writer", "alpine", "/site", script=appender("a"))
+    start(lab, "other", "alpine", "/site", script=appender("b"))
+    start(lab, "reader", "alpine", "/site", script="tail -f log", workingDir="/site")
+    lab.run("25m")
+    start(lab, "newcomer", "alpine", "/site", script="tail -f /site/log")
+    notice = "k8slab: this script now sees the writes of Pod writer to /site late"
+    logs = {pod: lab.kubectl(f"logs {pod}", echo=False).stdout for pod in ("other", "reader", "newcomer")}
+    assert [text.count(notice) for text in logs.values()] == [0, 1, 1]
+    assert notice in lab.kubectl("exec other -- sh -c 'sleep 5; wc -l /site/log'", echo=False).stderr
+    assert not lab.kubectl("exec other -- wc -l /site/log", echo=False).stderr
+
+
+def test_a_script_sees_a_write_that_follows_thousands_of_others(lab):
+    start(lab, "reader", "alpine", "/site", script="until cat /site/done 2>/dev/null; do sleep 60; done; sleep 1d")
+    start(lab, "writer", "alpine", "/site", script=appender("a", 1500) + "; echo finished > /site/done; sleep 1d")
+    lab.run("1h")
+    assert "finished" in lab.kubectl("logs reader", echo=False).stdout.split()
+
+
+def test_a_probe_sees_the_current_heartbeat_of_another_pod(lab):
+    start(lab, "writer", "alpine", "/site", script="while true; do date +%s > /site/beat; sleep 1; done")
+    is_fresh = "[ $(( $(date +%s) - $(cat /site/beat) )) -lt 5 ]"
+    probe = {"exec": {"command": ["sh", "-c", is_fresh]}}
+    start(lab, "watcher", "alpine", "/site", script="sleep 1d", livenessProbe=probe)
+    lab.run("10m")
+    assert lab.get("pod/watcher").status.containerStatuses[0].restartCount == 0
+
+
+def test_a_pod_without_a_script_sees_new_logs_of_its_node(lab):
+    start(lab, "agent", "nginx", "/logs", {"hostPath": {"path": "/var/log"}})
+    lab.kubectl("run app --image=alpine -- sh -c 'sleep 400; echo marker; sleep 1d'", echo=False)
+    lab.run("7m")
+    assert "marker" in lab.kubectl("exec agent -- sh -c 'cat /logs/pods/default_app_*/*/*.log'", echo=False).stdout
 
 
 def test_a_busy_writer_is_served_up_to_date_and_looking_changes_nothing(lab):

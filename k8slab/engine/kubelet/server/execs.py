@@ -6,6 +6,7 @@ due. Its file writes are visible to the container's process and probes.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from itertools import count
 from typing import Any
@@ -25,7 +26,7 @@ from k8slab.programs.containers.command_support import has_command, lacks_comman
 from k8slab.programs.containers.process import Process
 from k8slab.programs.containers.webserver import current_files
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.appended_files import whole
+from k8slab.programs.runtime.appended_files import appended_text, whole
 from k8slab.programs.runtime.console import MAIN
 from k8slab.programs.runtime.dialects import SHELLS
 from k8slab.programs.runtime.filesystem import FileSystem
@@ -37,7 +38,7 @@ from k8slab.programs.runtime.registry import plugins
 from k8slab.programs.runtime.system_files import VIRTUAL
 from k8slab.programs.runtime.titles import ProcessDetails
 from k8slab.programs.shell.commandline import command_node
-from k8slab.programs.shell.endless import endless
+from k8slab.programs.shell.endless import endless, may_read_files
 
 FIRST_PID, PID_STEP = 7, 6
 MOMENT = 2 * SECOND
@@ -61,6 +62,9 @@ class Exec(Session):
     is_from_user = True
     _writes = _batched = 0
     _batch: dict[str, Any] | None = None
+    #: For each time and path, the writes that have arrived early minus those that have arrived at their time.
+    _balance: Counter[tuple[int, str]] | None = None
+    _is_warned = False
 
     def __init__(self, worker: Worker, container: Container, options: dict[str, Any], sink: Any) -> None:
         super().__init__(worker, container, options, sink)
@@ -90,6 +94,13 @@ class Exec(Session):
         ending = self.container.ending
         doomed = ending is not None and ending.at <= self.clock.now + MOMENT
         return super().waiting and self.process.script != NOTHING and not doomed
+
+    def type(self, text: str) -> None:
+        """Send the client's text to standard input. The command that it completes sees other Pods' latest writes."""
+        if self.status is None and text.endswith(("\r", "\n")):
+            for path, content in self.worker.sandbox.mounts.foreign(self.container.process).items():
+                self.process.touch(path, content, self.clock.now)
+        super().type(text)
 
     def _missing(self) -> str:
         """Return the runtime's error if the command does not exist, otherwise an empty string."""
@@ -191,8 +202,9 @@ class Exec(Session):
         if not isinstance(query, queries.Processes):
             # Apply pending writes first, so that a command that writes a page and then requests it gets the new one.
             written = self.process.written_so_far()
-            for path, text in written[self.told :]:
-                main.touch(path, text, self.clock.now)
+            for at, path, text in written[self.told :]:
+                if self._count_write(at, path, is_early=True):
+                    main.touch(path, self._content(at, path, text), self.clock.now)
             self.told = len(written)
             sent = queries.FromProcess(main, query) if isinstance(query, queries.ProcessQuery) else query
             answer = ask_for_user(self.worker, sent)
@@ -235,8 +247,7 @@ class Exec(Session):
         """Apply one of the command's side effects, such as a file write or a signal."""
         self.note_change()
         if kind == "file":
-            path, text = value
-            self._write(path, text)
+            self._write(*value)
             return
         if kind == MAIN:
             self.container.process.said.extend((self.clock.now, line) for line in value.splitlines())
@@ -266,7 +277,26 @@ class Exec(Session):
             if isinstance(session, Exec) and session.pid == pid:
                 session.finish(exited(session.command, 128 + number))
 
-    def _write(self, path: str, text: Any) -> None:
+    def _count_write(self, at: int, path: str, is_early: bool) -> bool:
+        """Return whether a write is new. Each one arrives at its own time, and may also arrive early with a query."""
+        self._balance = balance = self._balance or Counter()
+        step = 1 if is_early else -1
+        balance[at, path] += step
+        return balance[at, path] * step > 0
+
+    def _content(self, at: int, path: str, text: Any, is_new: bool = True) -> Any:
+        """Return a file's content after a write. An append keeps what others have written since the command began."""
+        suffix = appended_text(self.process.marked(at, path, text))
+        if suffix is None and is_new:
+            return text
+        if self._batch and path in self._batch:
+            before = whole(self._batch[path])
+        else:
+            before = current_files(self.container.process, self.clock.now).get(path)
+        return (before or "") + suffix if is_new else before
+
+    def _write(self, at: int, path: str, text: Any) -> None:
+        text = self._content(at, path, text, self._count_write(at, path, is_early=False))
         self._writes += 1
         if self._writes <= SINGLE_WRITES:
             write_file(self.worker, self.container, path, whole(text), by=self)
@@ -276,6 +306,10 @@ class Exec(Session):
         self._batched += 1
 
     def _pass_on(self, events: list[tuple[int, str, Any]], now: int, texts: list[tuple[str, str]]) -> None:
+        if not self._is_warned and not self.tty and now - self.process.started > SECOND:
+            late = self.worker.sandbox.mounts.late_writes(self.container) if may_read_files(self.process.script) else []
+            texts.extend(("stderr", f"{notice}\n") for notice in late)
+            self._is_warned = bool(late)
         super()._pass_on(events, now, texts)
         batch, self._batch = self._batch, None
         if batch:
@@ -358,7 +392,7 @@ class Leftover(Exec):
     def __init__(self, before: Exec, command: list[str], end: int) -> None:
         Session.__init__(self, before.worker, before.container, {}, None)
         self.process, self.position, self.pid, self.told = before.process, before.position, before.pid, before.told
-        self.command, self.end = command, end
+        self.command, self.end, self._balance = command, end, before._balance
         # The job keeps the PID that `$!` reported, and its resource usage.
         main, story = self.container.process, self.process.story(self.clock.now)
         self.pid = next((pid for _, kind, pid, _ in story.effects if kind == "job"), before.pid)

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
+from k8slab.engine.kubelet.volumes.concurrent_writes import Edit, merged
 from k8slab.engine.kubelet.volumes.setup import ITSELF, Files
 from k8slab.programs.runtime.filesystem import MARK
 
@@ -18,12 +19,22 @@ class User(Protocol):
     worker: Any
     places: dict[str, tuple[Storage, str]]
     saved: dict[str, Files]
+    flusher: Any
 
-    def seen(self, storage: Storage, key: str, files: Files) -> Files:
-        """Return a location's files, including the writes of this Pod's running containers so far."""
+    def changed(self, storage: Storage, key: str) -> dict[str, str | None]:
+        """Return the files of a location that this Pod's running containers have changed since the last flush."""
+
+    def edits(self, storage: Storage, key: str, path: str, text: str | None) -> tuple[str | None, list[Edit]]:
+        """Return a file's content at the last flush, and the writes with which this Pod has changed it to `text`."""
 
     def unsaved(self, storage: Storage, key: str) -> dict[str, str | None]:
         """Return the writes of this Pod's scripts to a location since the last flush."""
+
+    def tell_late_writes(self) -> bool:
+        """Say in the log of each script that may read files which writes it sees late."""
+
+    def has_reader(self) -> bool:
+        """Return whether a script or a probe's command may read files."""
 
     def plan_flush(self) -> None:
         """Set a timer for the next write of this Pod's scripts."""
@@ -33,6 +44,15 @@ class User(Protocol):
 
     def hear(self, storage: Storage, key: str, changed: dict[str, str | None], through: str = "") -> None:
         """Apply changes to a location's files; None means that a file was removed."""
+
+
+class Change(NamedTuple):
+    """A file that one Pod has changed since the last flush, with its location and path as that Pod mounts it."""
+
+    writer: User
+    key: str
+    path: str
+    text: str | None
 
 
 class Storage:
@@ -51,10 +71,11 @@ class Storage:
 
     def present(self, key: str) -> Files:
         """Return a location's current files, including the writes of running Pods."""
-        files = self.kept.get(key) or {}
-        for mounts in self.users.get(key, {}).values():
-            files = mounts.seen(self, key, files)
-        return files
+        changes: dict[str, list[Change]] = {}
+        for user in self.users.get(key, {}).values():
+            for path, text in user.changed(self, key).items():
+                changes.setdefault(path, []).append(Change(user, key, path, text))
+        return updated(self.kept.get(key) or {}, {path: self._result(each) for path, each in changes.items()})
 
     def others(self, key: str, user: User | None) -> list[tuple[str, User]]:
         """Return the other Pods that mount a location or an overlapping directory, each with its location."""
@@ -62,13 +83,37 @@ class Storage:
         return [(each, other) for each in places for other in self.users.get(each, {}).values() if other is not user]
 
     def unsaved(self, key: str, reader: User) -> dict[str, str | None]:
-        """Return the writes of other Pods' scripts to a location since their last flush, without flushing them."""
+        """Return the files of a location that other Pods have changed since the last flush, without flushing them."""
+        changes = self._changes_of_others(key, reader)
+        for path, text in reader.changed(self, key).items() if changes else ():
+            if path in changes:
+                changes[path].append(Change(reader, key, path, text))
+        return {path: self._result(each) for path, each in changes.items()}
+
+    def with_others(self, key: str, writer: User, changed: dict[str, str | None]) -> dict[str, str | None]:
+        """Return the files that a Pod has changed, with what other Pods have written to them since the last flush."""
+        theirs = self._changes_of_others(key, writer)
         return {
-            inside: text
-            for theirs, writer in self.others(key, reader)
-            for path, text in writer.unsaved(self, theirs).items()
-            if (inside := path if theirs == key else _moved(path, theirs, key)) is not None
+            path: self._result([*theirs.get(path, ()), Change(writer, key, path, text)])
+            for path, text in changed.items()
         }
+
+    def _changes_of_others(self, key: str, user: User) -> dict[str, list[Change]]:
+        changes: dict[str, list[Change]] = {}
+        for theirs, writer in self.others(key, user):
+            for path, text in writer.unsaved(self, theirs).items():
+                if (inside := path if theirs == key else _moved(path, theirs, key)) is not None:
+                    changes.setdefault(inside, []).append(Change(writer, theirs, path, text))
+        return changes
+
+    def _result(self, changes: list[Change]) -> str | None:
+        """Return a file's content after the changes of one or more Pods."""
+        if len(changes) == 1:
+            return changes[0].text
+        # Every Pod must get the same result for writes of the same instant.
+        ordered = sorted(changes, key=lambda change: (change.writer.worker.pod.metadata.name, change.writer.worker.uid))
+        found = [change.writer.edits(self, change.key, change.path, change.text) for change in ordered]
+        return merged(found[0][0], (edit for _, edits in found for edit in edits))
 
     def write(self, key: str, path: str, text: str | None) -> None:
         """Write or remove (None) a file from the node, and notify the Pods that mount it."""

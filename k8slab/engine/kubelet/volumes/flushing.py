@@ -1,6 +1,6 @@
-"""Flusher: delivers what a Pod's scripts write to a volume to the scripts and probes of other Pods that mount it.
+"""Flusher: delivers what a Pod's scripts write to a volume to the scripts of other Pods that mount it.
 
-Servers and `kubectl exec` do not depend on it: they read unflushed writes directly (`Mounts.foreign`).
+Servers, probes and `kubectl exec` do not depend on it: they read unflushed writes directly (`Mounts.foreign`).
 """
 
 from __future__ import annotations
@@ -19,8 +19,7 @@ LEAST_PAUSE, LEAST_LOOK_AHEAD = 100 * MILLISECOND, 10 * SECOND
 BURST = 10 * MILLISECOND
 """A flush waits for the writes that follow within this time, so that readers do not find a file truncated by `>`."""
 MOST_EFFECTS = 2000
-"""A script is no longer followed after this many writes and lines of output, so that long runs stay cheap."""
-GIVEN_UP = "k8slab: further writes of Pod {} to {} are not simulated for this script; kubectl exec shows them"
+"""After this many writes and lines of output, flushes pause for the Pod's whole age, and stop if no Pod reads."""
 
 
 class Flusher:
@@ -35,9 +34,14 @@ class Flusher:
         self._count = self._due = 0
         self._is_exhausted = False
 
+    @property
+    def is_late(self) -> bool:
+        """Whether flushes no longer happen at write time."""
+        return self._count >= PROMPT and bool(self._scripts())
+
     def wake(self) -> None:
         """Schedule a check for writes, because a script has started or may now behave differently."""
-        if self._scripts() and not self._is_exhausted:
+        if self._scripts() and self._is_needed():
             self._plan(self._worker.clock.now)
 
     def stop(self) -> None:
@@ -54,7 +58,7 @@ class Flusher:
             self._timer, self._due = worker.at(at, self._look), at
 
     def _spacing(self) -> int:
-        return int(self._worker.clock.now - self._worker.started_at) // SPACING
+        return int(self._worker.clock.now - self._worker.started_at) // (1 if self._is_exhausted else SPACING)
 
     def _scripts(self) -> list[tuple[Container, tuple[str, ...]]]:
         """List the running scripts that can write to a volume that outlives the Pod, with its mount paths."""
@@ -84,19 +88,16 @@ class Flusher:
         if any(at <= now for at in writes):
             self._flushed_at, self._count = now, self._count + 1
             mounts.flush()
-        if self._is_exhausted and writes:
-            self._give_up()
-        elif scripts and not self._is_exhausted:
+        if self.is_late:
+            for _, other in mounts.neighbours():
+                other.tell_late_writes()
+        if scripts and self._is_needed():
             self._plan(min([horizon, *(at for at in writes if at > now)]))
 
-    def _give_up(self) -> None:
-        """Log, in each other Pod whose command names the volume's path, that its script sees no further writes."""
-        after = self._worker.clock.now + LEAST_PAUSE  # The readers first print the result of the last flush.
-        mounts, pod = self._worker.sandbox.mounts, self._worker.pod.metadata.name
-        for storage, key in mounts.places.values():
-            for _, other in storage.others(key, mounts):
-                for container in other.worker.containers:
-                    process = container.process if container.state == RUNNING else None
-                    for mount in (container.spec.volumeMounts or ()) if process and process.script else ():
-                        if mount.name in other.places and mount.mountPath in " ".join(process.argv):
-                            process.said.append((after, GIVEN_UP.format(pod, mount.mountPath)))
+    def _is_needed(self) -> bool:
+        """Return whether further flushes are worth running the scripts for."""
+        return not self._is_exhausted or any(other.has_reader() for _, other in self._mounts.neighbours())
+
+    @property
+    def _mounts(self) -> Any:
+        return self._worker.sandbox.mounts

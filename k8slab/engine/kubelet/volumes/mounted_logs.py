@@ -7,6 +7,7 @@ from typing import Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.engine.kubelet.host.log_files import LINKS, PODS, logs
 from k8slab.engine.kubelet.pod.container import RUNNING
+from k8slab.engine.kubelet.volumes.backing_store import updated
 from k8slab.engine.kubelet.volumes.flushing import SPACING
 
 PAUSE = 5 * SECOND
@@ -30,13 +31,28 @@ class MountedLogs:
         self._shown = self._read()
         self._timer = worker.at(self._mounted_at + PAUSE, self._update)
 
+    @property
+    def directory(self) -> str:
+        """The mounted directory of the node."""
+        return self._directory
+
+    @property
+    def is_late(self) -> bool:
+        """Whether the updates are spaced out."""
+        return bool(self._worker.clock.now - self._mounted_at >= PROMPT_FOR)
+
+    def changes(self) -> dict[str, str | None]:
+        """Return the log files that have changed since the last update, for servers, probes and `kubectl exec`."""
+        before, after = self._shown, self._read()
+        return {path: after.get(path) for path in before | after if before.get(path) != after.get(path)}
+
     def stop(self) -> None:
         """Cancel the timer."""
         self._worker.clock.cancel(self._timer)
 
     def _read(self) -> dict[str, str]:
         """Return the other Pods' log files. An agent that printed its own log would double it at each update."""
-        worker, root = self._worker, f"{self._directory}/"
+        worker, root = self._worker, f"{self.directory}/"
         name, namespace = worker.pod.metadata.name, worker.pod.metadata.namespace
         own = (f"{PODS}/{namespace}_{name}_", f"{LINKS}/{name}_{namespace}_")
         return {
@@ -51,7 +67,7 @@ class MountedLogs:
         self._timer = worker.at(worker.clock.now + (PAUSE if age < PROMPT_FOR else age // SPACING), self._update)
         if not any(each.state == RUNNING and each.process.script is not None for each in worker.containers):
             return
-        before, after = self._shown, self._read()
-        self._shown = after
-        if changed := {path: after.get(path) for path in before | after if before.get(path) != after.get(path)}:
-            worker.sandbox.mounts.hear(worker.kubelet.directories, self._directory, changed)
+        if changed := self.changes():
+            self._shown = updated(self._shown, changed)
+            worker.sandbox.mounts.hear(worker.kubelet.directories, self.directory, changed)
+        worker.sandbox.mounts.tell_late_writes()

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
-from k8slab.engine.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, updated
+from k8slab.engine.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, User, updated
+from k8slab.engine.kubelet.volumes.concurrent_writes import Edit, edits
 from k8slab.engine.kubelet.volumes.flushing import Flusher
 from k8slab.engine.kubelet.volumes.hostpath import HostPaths
 from k8slab.engine.kubelet.volumes.paths import mount_path, sub_path
@@ -22,6 +23,7 @@ from k8slab.programs.containers.process import Process
 from k8slab.programs.runtime.appended_files import whole
 from k8slab.programs.runtime.filesystem import MARK, OPEN, Attributes
 from k8slab.programs.runtime.mounts import Mount, on_disks
+from k8slab.programs.shell.endless import may_read_files
 
 with lazy_imports(globals()):
     from k8slab.engine.kubelet.host.log_files import logs
@@ -41,6 +43,7 @@ SECRET = re.compile(
 """The files that kubeadm makes readable only by root."""
 DISKS = re.compile(r"\b(ebs|pd|disk|cinder)\b")
 """Matches the names of CSI drivers whose volumes are block devices."""
+LATE = "k8slab: this script now sees {} late. Each new kubectl exec shows the current files"
 OVERHEAD = 40
 """A file system's overhead is about the disk size divided by this number."""
 
@@ -66,14 +69,10 @@ class Mounts:
         self.flusher = Flusher(worker)
         self.mounted_logs: tuple[MountedLogs, ...] = ()
 
-    def seen(self, storage: Storage, key: str, files: Files) -> Files:
-        """Return a stored volume's files plus this Pod's unflushed writes, without changing anything."""
-        return updated(files, self._changed(storage, key))
-
     def unsaved(self, storage: Storage, key: str) -> dict[str, str | None]:
         """Return what this Pod's scripts have written to a place since the last flush. Changes nothing."""
         writes = any(each.sessions or each.process.script is not None for each in self._running())
-        return self._changed(storage, key) if writes else {}
+        return self.changed(storage, key) if writes else {}
 
     def foreign(self, process: Process) -> dict[str, str | None]:
         """Return what other Pods have written to a process's volumes and not flushed yet, by its own paths."""
@@ -81,9 +80,13 @@ class Mounts:
         return {
             path: text
             for name, (storage, key) in (self.places.items() if container is not None else ())
-            for inside, text in storage.unsaved(key, self).items()
+            for inside, text in (storage.unsaved(key, self) | self._new_logs(storage, key)).items()
             for path in inside_of(container.spec, name, inside)
         }
+
+    def _new_logs(self, storage: Storage, key: str) -> dict[str, str | None]:
+        found = (each for each in self.mounted_logs if each.directory == key)
+        return next((each.changes() for each in found), {}) if storage is self.worker.kubelet.directories else {}
 
     def _running(self) -> list[Container]:
         """List the running containers that mount a volume."""
@@ -97,7 +100,22 @@ class Mounts:
             written_back(container.spec, volumes, _files_now(container.process), container.process.mounts)
         return volumes
 
-    def _changed(self, storage: Storage, key: str) -> dict[str, str | None]:
+    def edits(self, storage: Storage, key: str, path: str, text: str | None) -> tuple[str | None, list[Edit]]:
+        """Return a file's content at the last flush, and the writes with which this Pod has changed it to `text`."""
+        names = [name for name, place in self.places.items() if place[0] is storage and place[1] == key]
+        before = self.saved[names[0]].get(path)
+        # Each container knows the writes of the others. One that has exited matters only if none runs.
+        views = [
+            (container.process, own)
+            for container in sorted(self.worker.containers, key=lambda each: each.state == RUNNING)
+            for name in (names if container.process is not None else ())
+            for own in inside_of(container.spec, name, path)
+        ]
+        process, own = views[-1] if views else (None, "")
+        return before, edits(process, own, before, text, self.worker.clock.now)
+
+    def changed(self, storage: Storage, key: str) -> dict[str, str | None]:
+        """Return the files of a place that the running containers have changed since the last flush."""
         volumes = self.current()
         changed: dict[str, str | None] = {}
         for name, place in self.places.items():
@@ -193,8 +211,49 @@ class Mounts:
 
     def plan_flush(self) -> None:
         """Schedule a flush if other Pods mount one of this Pod's volumes."""
-        if any(storage.others(key, self) for storage, key in self.places.values()):
+        others = self.neighbours()
+        if others:
             self.flusher.wake()
+        if any(other.flusher.is_late for _, other in others) and self.tell_late_writes():
+            for _, other in others:
+                other.flusher.wake()
+
+    def neighbours(self) -> list[tuple[str, User]]:
+        """Return the other Pods that mount the storage of one of this Pod's volumes, each with that volume's name."""
+        return [(name, other) for name, (storage, key) in self.places.items() for _, other in storage.others(key, self)]
+
+    def late_writes(self, container: Container) -> list[str]:
+        """Return a notice for each Pod whose writes, or each directory whose logs, reach a container's scripts late."""
+        paths = {mount.name: mount.mountPath for mount in container.spec.volumeMounts or ()}
+        found = [
+            LATE.format(f"the writes of Pod {other.worker.pod.metadata.name} to {paths[name]}")
+            for name, other in self.neighbours()
+            if name in paths and other.flusher.is_late
+        ]
+        late = {each.directory for each in self.mounted_logs if each.is_late}
+        places = ((name, key) for name, (_, key) in self.places.items() if name in paths)
+        return found + [LATE.format(f"new log lines in {paths[name]}") for name, key in places if key in late]
+
+    def tell_late_writes(self) -> bool:
+        """Add the new notices of `late_writes` to the log of each script that may read files. Return whether any is."""
+        is_new = False
+        for container in self._running():
+            process = container.process
+            if process.script is not None and may_read_files(process.script):
+                for notice in self.late_writes(container):
+                    if notice not in process.kept:
+                        process.kept[notice] = is_new = True
+                        process.said.append((self.worker.clock.now, notice))
+        return is_new
+
+    def has_reader(self) -> bool:
+        """Return whether a script or a probe's command may read files, and so needs the flushes of other Pods."""
+        for container in self._running():
+            spec, script = container.spec, container.process.script
+            probes = (spec.startupProbe, spec.readinessProbe, spec.livenessProbe)
+            if (script is not None and may_read_files(script)) or any(probe and probe.exec for probe in probes):
+                return True
+        return False
 
     def grow(self) -> None:
         """Expand the mounted file systems to the size of their disks."""
@@ -216,12 +275,13 @@ class Mounts:
         """Save the volumes' changes to their storage, and deliver them to the other Pods that mount it."""
         for name, (storage, key) in self.places.items():
             before, now = self.saved[name], self.worker.sandbox.volumes.get(name) or {}
-            changed = _changes(before, now)
-            if changed:
+            if own := _changes(before, now):
+                changed = storage.with_others(key, self, own)
                 self.saved[name] = now
                 self._keep(storage, key, changed)
                 for other in list(storage.users[key].values()):
                     other.hear(storage, key, changed, name if other is self else "")
+                self._hear_in(name, {path: text for path, text in changed.items() if text != own[path]})
                 if key != ROOT:  # Writes to the root reach the node's directories through the node's files.
                     storage.spread(key, changed)
 
@@ -282,17 +342,20 @@ class Mounts:
 
     def hear(self, storage: Storage, key: str, changed: dict[str, str | None], through: str = "") -> None:
         """Apply file changes (None for removal) made by another Pod, or `through` one of this Pod's volumes."""
-        worker = self.worker
         for name, place in self.places.items():
             if place[0] is storage and place[1] == key and name != through:
-                self.saved[name] = updated(self.saved[name], changed)
-                worker.sandbox.volumes[name] = updated(worker.sandbox.volumes[name], changed)
-                for container in worker.containers:
-                    for inside, text in changed.items():
-                        for path in inside_of(container.spec, name, inside):
-                            if container.process is not None:
-                                container.process.kept[SHARED_WRITE] = worker.clock.now
-                            deliver(worker, container, path, text)
+                self._hear_in(name, changed)
+
+    def _hear_in(self, name: str, changed: dict[str, str | None]) -> None:
+        worker = self.worker
+        self.saved[name] = updated(self.saved[name], changed)
+        worker.sandbox.volumes[name] = updated(worker.sandbox.volumes[name], changed)
+        for container in worker.containers:
+            for inside, text in changed.items():
+                for path in inside_of(container.spec, name, inside):
+                    if container.process is not None:
+                        container.process.kept[SHARED_WRITE] = worker.clock.now
+                    deliver(worker, container, path, text)
 
     def _place(self, volume: core.Volume) -> tuple[Storage, str] | None:
         """Return the storage and key of a volume, or None if the volume is deleted with the Pod."""
