@@ -16,6 +16,8 @@ FORWARDED = "forwarded"
 """The action of a request that comes through a forwarded port."""
 BROWSED = "browsed"
 """The action of a request from `lab.browser` to a node or a load balancer."""
+SENT = "sent"
+"""The action of a request from a node's shell, such as curl's."""
 #: The kinds of entries that can be a change. The others set up a lab, or are notes.
 CHANGING_KINDS = ("request", "fault", "stream", "traffic", "metric", "image", "extension")
 
@@ -28,6 +30,11 @@ def changes_by_itself(entry: Entry) -> bool:
         # A request from the browser or through a forwarded port has its method after its port.
         return entry.data["action"] in (BROWSED, FORWARDED) and entry.data["values"][1] not in READ_METHODS
     return entry.kind != "request" and entry.kind in CHANGING_KINDS
+
+
+def is_node_request(entry: Entry) -> bool:
+    """Return whether an entry is a request that a client such as curl has sent from a node's shell."""
+    return entry.kind == "stream" and entry.data.get("action") == SENT
 
 
 def name_of(one: Input) -> str:

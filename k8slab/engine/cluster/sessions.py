@@ -12,7 +12,7 @@ from typing import Any
 
 import msgspec
 
-from k8slab.engine.cluster.entry_effects import BROWSED, FORWARDED
+from k8slab.engine.cluster.entry_effects import BROWSED, FORWARDED, SENT
 from k8slab.engine.cluster.parts import System
 from k8slab.errors import ApiError
 from k8slab.programs.runtime.console import CLOSED, SAVED, SAVED_AS, SCREEN
@@ -21,8 +21,6 @@ from k8slab.programs.runtime.queries import Exchange
 
 #: The actions that a session's client can send.
 ACTIONS = ("input", "close", "resize", "screen", "detach")
-SENT = "sent"
-"""The action of a request from a node's shell, such as curl's."""
 
 
 class Sessions:

@@ -21,6 +21,7 @@ from k8slab.notebook.terminal.node_session import NodeSession
 from k8slab.notebook.terminal.running_command import new_command, running
 from k8slab.notebook.terminal.ssh import prompted, with_logins
 from k8slab.programs.kubectl import run
+from k8slab.programs.kubectl.failure import STOPPED_WAITING
 from k8slab.programs.kubectl.output import Output
 from k8slab.programs.kubectl.preview import speaks_first
 from k8slab.programs.kubectl.waiting import complete
@@ -178,6 +179,8 @@ class _ScriptRun(NodeAccess):
             texts["err"] += f"k8slab: this command keeps running in the background. To stop it, run `pkill -f {word}`\n"
         elif outcome.stopped_at is not None:
             return Output(texts["out"], texts["err"], 137)
+        elif outcome.exit_at is None and outcome.again_at is not None and self.shell.now >= self.shell.patience:
+            texts["err"] += f"{STOPPED_WAITING} for this script. To wait for longer, run its loop in the terminal\n"
         elif outcome.exit_at is None:
             texts["err"] += "k8slab: this command would run forever, so it was stopped\n"
         return Output(texts["out"], texts["err"], outcome.code if outcome.exit_at is not None else 130)
@@ -289,8 +292,6 @@ class _ScriptRun(NodeAccess):
 
     def _duration_on_fork(self, words: list[str], stdin: str) -> int | None:
         """Return the microseconds that a kubectl command takes on a copy of the lab; None if endless."""
-        from k8slab.programs.kubectl.failure import STOPPED_WAITING
-
         try:
             copy = self.lab.fork()  # type: ignore[attr-defined]
         except CommandError:  # a learner's controller holds state that cannot be copied

@@ -14,7 +14,7 @@ from typing import Any
 from k8slab.base.kubernetes_version import RELEASE
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import MILLISECOND, SECOND
-from k8slab.programs.containers.execution import EXEC_LIMIT, LOOK_AHEAD
+from k8slab.programs.containers.execution import EXEC_LIMIT, LOOK_AHEAD, YEAR
 from k8slab.programs.containers.resource_usage import SHELL_MEMORY, Consumption, grows_to
 from k8slab.programs.containers.webserver import current_files, respond
 from k8slab.programs.runtime import queries
@@ -38,7 +38,7 @@ from k8slab.programs.runtime.program import Program
 from k8slab.programs.runtime.queries import Query
 from k8slab.programs.runtime.resolver import gateway_of
 from k8slab.programs.runtime.servers import is_restless
-from k8slab.programs.shell.endless import endless, tails_file
+from k8slab.programs.shell.endless import endless, has_while_loop, tails_file
 
 with lazy_imports(globals()):
     from k8slab.programs.containers.command_support import runs_here
@@ -59,6 +59,7 @@ FILED = 900 * SECOND
 """
 CLOCKS = frozenset(("date", "python", "python3", "find"))
 """Commands with which a probe can check the age of something."""
+OUTLIVED = "k8slab: the lab keeps this container running. A real one exits if `tail -f` finds no file"
 PROBE = (("User-Agent", f"kube-probe/{RELEASE}"), ("Accept", "*/*"))
 
 
@@ -117,15 +118,27 @@ class Process(Consumption):
         return self._served_ending(outcome, memory_limit), None
 
     def _tail_failure(self) -> Ending | None:
-        """Return the script's exit if `tail -f` finds no file in its first minute."""
+        """Return the script's exit if `tail -f` finds no file. A costly script is run for only a minute."""
         if not tails_file(self.script) or asks(self.script):
             return None
-        outcome = self._forecast(self.started + LOOK_AHEAD)
+        is_short = self.shared is None and not has_while_loop(self.script)
+        outcome = self._forecast(self.started + (YEAR if is_short else LOOK_AHEAD))
         # Simulated servers do not create all of their log files.
         if outcome.exit_at is None or any(kind == "serve" for _, kind, _, _ in outcome.effects):
             return None
         # The kubelet first sees the container running, so a sidecar lets the app start and finds the file on restart.
         return _ending(self.started + outcome.exit_at + 2 * SECOND, outcome.code)
+
+    def _own_logs(self, until: int) -> list[tuple[int, str]]:
+        """Return the script's log, with a notice if `tail -f` has ended a script whose container keeps running."""
+        lines = super()._own_logs(until)
+        if self.script is None or self.neighbour is not None or not (tails_file(self.script) and endless(self.script)):
+            return lines
+        outcome = self._upto(until)
+        if outcome.exit_at is None or self.started + outcome.exit_at > until or not outcome.code:
+            return lines
+        is_interrupted = any(each.kind == INTERRUPT for each in self.arrivals or ())
+        return lines if is_interrupted or self._tail_failure() else [*lines, (self.started + outcome.exit_at, OUTLIVED)]
 
     def _again(self, outcome: Outcome) -> int | None:
         """Return the lab time at which the script must be simulated further, or None."""

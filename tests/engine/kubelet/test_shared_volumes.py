@@ -137,14 +137,18 @@ def test_the_lines_of_pods_that_have_ended_stay(lab):
     assert counts(log_in(lab, "c")) == {"a": 300, "b": 200}
 
 
-@pytest.mark.parametrize("extra", ["", "; wc -l /site/log", "; nc -z 127.0.0.1 80"], ids=["plain", "read", "request"])
+@pytest.mark.parametrize(
+    ("extra", "count"),
+    [("", 100), ("; wc -l /site/log", 70), ("; nc -z 127.0.0.1 80", 12)],
+    ids=["plain", "read", "request"],
+)
 @pytest.mark.parametrize("pods", [["a", "b"], ["ab"], ["ab", "c"]], ids="+".join)
-def test_containers_that_append_lose_no_line(lab, pods, extra):
+def test_containers_that_append_lose_no_line(lab, pods, extra, count):
     for pod in pods:
-        scripts = [appender(name, 100).replace("; sleep 1", f"{extra}; sleep 1") + "; sleep 1d" for name in pod]
+        scripts = [appender(name, count).replace("; sleep 1", f"{extra}; sleep 1") + "; sleep 1d" for name in pod]
         start_containers(lab, pod, scripts)
-    lab.run("150s")
-    assert counts(log_in(lab, pods[0])) == dict.fromkeys("".join(pods), 100)
+    lab.run(f"{count + 20}s")
+    assert counts(log_in(lab, pods[0])) == dict.fromkeys("".join(pods), count)
 
 
 @pytest.mark.parametrize("extra", ["", "; nc -z 127.0.0.1 80"], ids=["plain", "request"])

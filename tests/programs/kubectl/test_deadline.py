@@ -309,3 +309,8 @@ def test_a_forced_dry_run_does_not_wait():
     lab = lab_with(config_map("a"), workers=0)
     output, seconds = timed(lab, "apply --force --dry-run=server -f -", config_map("a", "2"))
     assert output.exit_code == 0 and seconds < 1
+
+
+def test_a_polling_script_is_not_said_to_run_forever():
+    output = run_script(lab_with(config_map("a")), "until kubectl get configmap b; do sleep 300; done; echo found")
+    assert output.exit_code == 130 and output.stderr.splitlines()[-1].startswith(STOPPED) and not output.stdout
