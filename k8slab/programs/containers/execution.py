@@ -535,8 +535,11 @@ class Execution:
             known = self._outcome
         if known is not None and known.stopped_at is not None:
             return known
-        if known is not None and known.spent and self.started + (known.again_at or 0) > now:
-            return known  # another run would get no further
+        if known is not None and self.started + (known.again_at or 0) > now:
+            if known.spent:
+                return known  # another run would get no further
+            if self.kept.get(SHARED_WRITE) == now and self.shared is None and not may_read_files(self.script):
+                return known  # The other Pod's write has not changed what the script does.
         if self._outcome is None or self._outcome.again_at is not None:
             # For a loop that matters only through its side effects, the near future is enough.
             reach = self._limit_look_ahead(2 * (now - self.started) + LOOK_AHEAD if is_felt(self.script) else YEAR)

@@ -54,6 +54,6 @@ def test_a_request_to_the_api_server_is_replayed_once(tmp_path):
         curl -sk -H "Authorization: Bearer $(kubectl create token default)" -H 'Content-Type: application/json' \\
           -d '{"metadata": {"generateName": "sent-"}}' https://localhost:6443/api/v1/namespaces/default/configmaps
     """
-    lab.node("control-plane").run(script)
+    lab.node("control-plane-1").run(script)
     names = [one.kubectl("get configmaps -o name", echo=False).stdout for one in (lab, loaded(lab, tmp_path))]
     assert names[0].count("sent-") == 1 and names[1] == names[0]
