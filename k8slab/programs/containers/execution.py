@@ -397,8 +397,8 @@ class Execution:
         counts = len(self.outside), self.shared.generation if self.shared is not None else 0
         changes = self._file_changes
         if changes is None or changes.until > now or not changes.is_from(sources, counts):
-            changes = self._file_changes = FileChanges(sources, counts)
-        changes.add(self.effects("file", now, changes.until), now, self.started)
+            changes = self._file_changes = FileChanges(sources, counts, self.started)
+        changes.add(self.effects("file", now, changes.until), now)
         return changes.applied_to(files)
 
     def versions(self, path: str, until: int) -> list[tuple[int, str | None]]:

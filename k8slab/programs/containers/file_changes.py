@@ -15,6 +15,7 @@ class FileChanges:
     Args:
         sources: the objects that hold the writes.
         counts: the numbers that change if one of these objects changes.
+        started: the lab time of the container's start.
 
     >>> changes = FileChanges()
     >>> changes.add([(1, "/a", None), (2, "/b", "new")], until=5)
@@ -22,10 +23,10 @@ class FileChanges:
     {'/c': 'kept', '/b': 'new'}
     """
 
-    __slots__ = ("_appended", "_counts", "_removed", "_sources", "_written", "until")
+    __slots__ = ("_appended", "_counts", "_removed", "_sources", "_started", "_written", "until")
 
-    def __init__(self, sources: tuple[object, ...] = (), counts: tuple[int, ...] = ()) -> None:
-        self._sources, self._counts = sources, counts
+    def __init__(self, sources: tuple[object, ...] = (), counts: tuple[int, ...] = (), started: int = -FOREVER) -> None:
+        self._sources, self._counts, self._started = sources, counts, started
         self._written: dict[str, Any] = {}
         self._removed: set[str] = set()
         self._appended: dict[str, list[str]] = {}
@@ -35,14 +36,13 @@ class FileChanges:
         """Return whether the writes still come from the same unchanged objects."""
         return counts == self._counts and all(one is other for one, other in zip(sources, self._sources, strict=True))
 
-    def add(self, writes: Iterable[tuple[int, str, Any]], until: int, started: int = -FOREVER) -> None:
+    def add(self, writes: Iterable[tuple[int, str, Any]], until: int) -> None:
         """Apply the next writes, as (lab time, path, content). None removes a file.
 
-        An append keeps what others have appended, unless it precedes the lab time `started`: the initial files may
-        already have it.
+        An append keeps what others have appended, unless it precedes the start: the initial files may already have it.
         """
         for at, path, content in writes:
-            if at > started and (suffix := appended_text(content)) is not None:
+            if at > self._started and (suffix := appended_text(content)) is not None:
                 self._appended.setdefault(path, []).append(suffix)
                 continue
             self._appended.pop(path, None)

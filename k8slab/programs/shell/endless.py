@@ -23,7 +23,7 @@ _FILLING = ("dd", "fallocate")
 #: Commands that read no file, if they get no pattern for file names and no redirected input.
 _WRITING = re.compile(
     r"(sleep|usleep|true|false|:|echo|printf|hostname|seq|let|expr|break|continue|exit|wait|export|touch|sync)( |$)"
-    r"|$|mkdir -p |tee -a \S+$|tail -f /dev/null$|set -[eux]+$"
+    r"|$|exec$|cd |mkdir -p |tee -a \S+$|tail -f /dev/null$|set -[eux]+$"
     r"|date( -u)?( \+.*| -I\w*| \$)?$|(\[|test) (?!.*-[a-zA-Z] )"
 )
 #: Commands that only wait.

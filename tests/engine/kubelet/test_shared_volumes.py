@@ -7,6 +7,7 @@ import pytest
 from k8slab import Lab
 from k8slab.engine.cluster.persistence.dump import dump
 from k8slab.engine.cluster.persistence.load import load
+from k8slab.engine.kubelet.volumes import flushing
 from k8slab.kube.api.codec import encode_json
 
 CLAIM = {"persistentVolumeClaim": {"claimName": "site"}}
@@ -137,13 +138,13 @@ def test_the_lines_of_pods_that_have_ended_stay(lab):
     assert counts(log_in(lab, "c")) == {"a": 300, "b": 200}
 
 
-@pytest.mark.parametrize(
-    ("extra", "count"),
-    [("", 100), ("; wc -l /site/log", 70), ("; nc -z 127.0.0.1 80", 12)],
-    ids=["plain", "read", "request"],
-)
+@pytest.mark.parametrize("extra", ["", "; wc -l /site/log", "; nc -z 127.0.0.1 80"], ids=["plain", "read", "request"])
 @pytest.mark.parametrize("pods", [["a", "b"], ["ab"], ["ab", "c"]], ids="+".join)
-def test_containers_that_append_lose_no_line(lab, pods, extra, count):
+def test_containers_that_append_lose_no_line(lab, pods, extra, monkeypatch):
+    # Flushes are late from the start, so that a few lines suffice.
+    monkeypatch.setattr(flushing, "PROMPT", 1)
+    monkeypatch.setattr(flushing, "SPACING", 1)
+    count = 12
     for pod in pods:
         scripts = [appender(name, count).replace("; sleep 1", f"{extra}; sleep 1") + "; sleep 1d" for name in pod]
         start_containers(lab, pod, scripts)
@@ -194,7 +195,7 @@ def test_only_a_script_that_reads_is_told_that_it_sees_writes_late(lab):
 
 
 def test_a_script_sees_a_write_that_follows_thousands_of_others(lab):
-    start(lab, "reader", "alpine", "/site", script="until cat /site/done 2>/dev/null; do sleep 60; done; sleep 1d")
+    start(lab, "reader", "alpine", "/site", script="while sleep 60; do cat /site/done 2>/dev/null; done")
     start(lab, "writer", "alpine", "/site", script=appender("a", 1500) + "; echo finished > /site/done; sleep 1d")
     lab.run("1h")
     assert "finished" in lab.kubectl("logs reader", echo=False).stdout.split()

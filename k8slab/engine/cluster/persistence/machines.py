@@ -16,7 +16,7 @@ from k8slab.engine.kubelet import Kubelet
 from k8slab.engine.kubelet.host.services import INACTIVE
 from k8slab.engine.kubelet.prober.access_log import probe_lines
 from k8slab.engine.kubelet.server.logs import followed
-from k8slab.engine.kubelet.volumes.backing_store import ROOT
+from k8slab.engine.kubelet.volumes.backing_store import ROOT, Change, Storage, updated
 from k8slab.programs.runtime.filesystem import MARK
 
 Record = dict[str, Any]
@@ -97,16 +97,9 @@ def dump_disks(cluster: Any) -> Iterator[Record]:
     places = {id(cluster.storage): ("", cluster.storage)}
     places |= {id(kubelet.directories): (name, kubelet.directories) for name, kubelet in cluster.kubelets.items()}
     found = {place: dict(storage.kept) for place, (_, storage) in places.items()}
-    for kubelet in cluster.kubelets.values():
-        for worker in kubelet.workers.values():
-            volumes = _volumes(worker)
-            for name, (storage, key) in worker.sandbox.mounts.places.items():
-                before, now = worker.sandbox.mounts.saved.get(name) or {}, volumes.get(name) or {}
-                kept = dict(found[id(storage)].get(key) or {})
-                for path in {**before, **now}:
-                    if before.get(path) != now.get(path):
-                        kept[path] = now.get(path)
-                found[id(storage)][key] = {path: text for path, text in kept.items() if text is not None}
+    for (storage, key), changes in _unflushed(cluster).items():
+        written = {path: storage.result(each) for path, each in changes.items()}
+        found[id(storage)][key] = updated(found[id(storage)].get(key) or {}, written)
     for place, (machine, _) in places.items():
         for key, files in found[place].items():
             if key != ROOT:  # the root directory is the node's own file system
@@ -154,6 +147,24 @@ def _known_to_kubelet(worker: Any) -> Record:
         },
         "weights": worker.sandbox.weights,
     }
+
+
+def _unflushed(cluster: Any) -> dict[tuple[Storage, str], dict[str, list[Change]]]:
+    """Return the changes that Pods have made since their last flush, for each mounted location and file."""
+    found: dict[tuple[Storage, str], dict[str, list[Change]]] = {}
+    for kubelet in cluster.kubelets.values():
+        for worker in kubelet.workers.values():
+            volumes, mounts = _volumes(worker), worker.sandbox.mounts
+            own: dict[tuple[Storage, str], dict[str, str | None]] = {}
+            for name, place in mounts.places.items():
+                before, now = mounts.saved.get(name) or {}, volumes.get(name) or {}
+                changed = {path: now.get(path) for path in before | now if before.get(path) != now.get(path)}
+                own.setdefault(place, {}).update(changed)
+            for place, changed in own.items():
+                changes = found.setdefault(place, {})
+                for path, text in changed.items():
+                    changes.setdefault(path, []).append(Change(mounts, place[1], path, text))
+    return found
 
 
 def _volumes(worker: Any) -> dict[str, Files]:

@@ -75,7 +75,7 @@ class Storage:
         for user in self.users.get(key, {}).values():
             for path, text in user.changed(self, key).items():
                 changes.setdefault(path, []).append(Change(user, key, path, text))
-        return updated(self.kept.get(key) or {}, {path: self._result(each) for path, each in changes.items()})
+        return updated(self.kept.get(key) or {}, {path: self.result(each) for path, each in changes.items()})
 
     def others(self, key: str, user: User | None) -> list[tuple[str, User]]:
         """Return the other Pods that mount a location or an overlapping directory, each with its location."""
@@ -88,13 +88,13 @@ class Storage:
         for path, text in reader.changed(self, key).items() if changes else ():
             if path in changes:
                 changes[path].append(Change(reader, key, path, text))
-        return {path: self._result(each) for path, each in changes.items()}
+        return {path: self.result(each) for path, each in changes.items()}
 
     def with_others(self, key: str, writer: User, changed: dict[str, str | None]) -> dict[str, str | None]:
         """Return the files that a Pod has changed, with what other Pods have written to them since the last flush."""
         theirs = self._changes_of_others(key, writer)
         return {
-            path: self._result([*theirs.get(path, ()), Change(writer, key, path, text)])
+            path: self.result([*theirs.get(path, ()), Change(writer, key, path, text)])
             for path, text in changed.items()
         }
 
@@ -106,7 +106,7 @@ class Storage:
                     changes.setdefault(inside, []).append(Change(writer, theirs, path, text))
         return changes
 
-    def _result(self, changes: list[Change]) -> str | None:
+    def result(self, changes: list[Change]) -> str | None:
         """Return a file's content after the changes of one or more Pods."""
         if len(changes) == 1:
             return changes[0].text
