@@ -244,6 +244,9 @@ class JobContext(TerminalContext, Protocol):
     traps: dict[str, Any]
     umask: int
 
+    def join_last_writes(self, is_append: bool) -> None:
+        """Record the last two writes, which changed one file at one time, as one. `is_append` describes the last."""
+
     @property
     def builtins(self) -> dict[str, Any]: ...
     @property

@@ -342,6 +342,18 @@ class Disk:
             if kind == "file" and written[-1:] != MARK:
                 self.appends.setdefault((self.now, written, len(content)), []).append(len(text))
 
+    def join_last_writes(self, is_append: bool) -> None:
+        """Record the last two writes, which changed one file at one time, as one. `is_append` describes the last."""
+        (at, _, path, before), (_, _, _, after) = self.effects[-2:]
+        del self.effects[-2]
+        if self.appends is None:
+            return
+        last = self.appends[at, path, len(after)].pop() if is_append else None
+        earlier = self.appends.get((at, path, len(before)))
+        first = earlier.pop() if earlier else None
+        if first is not None and last is not None:
+            self.appends[at, path, len(after)].append(first + last)
+
     def bounded(self, text: str) -> str:
         """Return `text` unchanged, or raise OutOfMemory if it is too long for a variable or file."""
         self.expect_text(len(text))
