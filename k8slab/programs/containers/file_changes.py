@@ -44,6 +44,7 @@ class FileChanges:
         for at, path, content in writes:
             if at > self._started and (suffix := appended_text(content)) is not None:
                 self._appended.setdefault(path, []).append(suffix)
+                self._written.setdefault(path, None)  # Files stay in the order of their first writes.
                 continue
             self._appended.pop(path, None)
             if content is None:
@@ -58,8 +59,9 @@ class FileChanges:
         changed = dict(files)
         for path in self._removed:
             changed.pop(path, None)
-        changed.update((path, whole(content)) for path, content in self._written.items())
+        for path, content in self._written.items():
+            changed[path] = changed.get(path, "") if content is None else whole(content)
         for path, parts in self._appended.items():
             parts[:] = ["".join(parts)]
-            changed[path] = changed.get(path, "") + parts[0]
+            changed[path] += parts[0]
         return changed

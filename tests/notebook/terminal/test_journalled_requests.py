@@ -46,9 +46,7 @@ def test_a_loaded_lab_has_the_data_that_curl_sent(script, tmp_path):
 
 def test_a_request_to_the_api_server_is_replayed_once(tmp_path):
     lab = Lab(workers=0)
-    lab.kubectl(
-        "create rolebinding all --clusterrole=cluster-admin --serviceaccount=default:default", echo=False
-    )
+    lab.kubectl("create rolebinding all --clusterrole=cluster-admin --serviceaccount=default:default", echo=False)
     lab.run("5s")
     script = """
         curl -sk -H "Authorization: Bearer $(kubectl create token default)" -H 'Content-Type: application/json' \\
