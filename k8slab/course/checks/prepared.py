@@ -14,6 +14,7 @@ from k8slab.base.kubernetes_version import GIT_VERSION, LEGACY_VERSION
 from k8slab.base.sim.journal import Entry, Journal
 from k8slab.engine.cluster.cache import booted
 from k8slab.engine.cluster.default_version import starting_at
+from k8slab.engine.cluster.entry_effects import is_node_request
 from k8slab.errors import K8sLabError
 
 if TYPE_CHECKING:
@@ -108,7 +109,16 @@ def since(scenario: str, journal: Journal) -> list[Entry] | None:
     seed = journal.entries[0].data.get("seed") if journal.entries else None
     if not isinstance(seed, int):
         return None
-    *begun, last = _beginning(scenario, seed)
+    beginning, earlier = _beginning(scenario, seed), Journal()
+    # Releases up to 1.4.0 did not journal the requests that a scenario sent from a node's shell.
+    for entry in beginning:
+        if not is_node_request(entry):
+            earlier.append(*entry)
+    return _after(beginning, journal) or _after(earlier.entries, journal)
+
+
+def _after(beginning: list[Entry], journal: Journal) -> list[Entry] | None:
+    *begun, last = beginning
     done = journal.entries[len(begun) :]
     if journal.entries[: len(begun)] != begun or not done or done[0][:2] != last[:2]:
         return None

@@ -99,7 +99,7 @@ class Sandbox:
 
     def _follow(self, lab: Lab) -> None:
         """Move the widgets beside the board to a lab."""
-        self.lab, lab._journals_requests, HOSTS[lab] = lab, True, self._request_pane
+        self.lab, HOSTS[lab] = lab, self._request_pane
         self._widgets["browser"]._move_to(lab)
         for name in self._widgets.keys() - {"board", "browser"}:
             self._widgets[name].lab = lab

@@ -163,6 +163,25 @@ def test_a_command_that_appends_beside_pods_loses_no_line(lab, extra):
     assert counts(log_in(lab, "b")) == {"a": 300, "b": 300, "exec": 40}
 
 
+@pytest.mark.parametrize("write", ['with open("/site/log", "a") as f: print(line, file=f)', "logging.info(line)"])
+def test_python_programs_that_append_lose_no_line(lab, write, monkeypatch):
+    monkeypatch.setattr(flushing, "PROMPT", 1)
+    monkeypatch.setattr(flushing, "SPACING", 1)
+    for name in "ab":
+        program = f"""
+import logging, time
+logging.basicConfig(level=logging.INFO, format="%(message)s", handlers=[logging.FileHandler("/site/log")])
+for n in range(1, 41):
+    line = f"{{int(time.time())}} {name} {{n}}"
+    {write}
+    time.sleep(1)
+time.sleep(9999)
+"""
+        start(lab, name, "python:3.12", "/site", command=["python", "-c", program])
+    lab.run("1m")
+    assert counts(log_in(lab, "a")) == {"a": 40, "b": 40}
+
+
 def test_a_file_that_is_emptied_keeps_only_later_lines(lab):
     start(lab, "a", "alpine", "/site", script=appender("a", 400) + "; sleep 1d")
     start(lab, "b", "alpine", "/site", script="sleep 300; echo fresh > /site/log; sleep 1d")

@@ -3,6 +3,9 @@
 import pytest
 
 from k8slab import Lab
+from k8slab.base.sim.journal import Journal
+from k8slab.course.checks.prepared import prepare, since
+from k8slab.engine.cluster.entry_effects import is_node_request
 
 #: This server logs each request's method and path, and remembers them.
 SERVER = """
@@ -42,6 +45,23 @@ def test_a_loaded_lab_has_the_data_that_curl_sent(script, tmp_path):
     address = lab.get("pod/app").status.podIP
     lab.node("worker-1").run(script.format(address=address))
     assert loaded(lab, tmp_path).node("worker-1").run(f"curl -s {address}/again").stdout == "order /visit /again"
+
+
+def test_a_submission_of_an_earlier_release_matches_a_scenario_that_sends_requests():
+    scenario = """
+from k8slab import Lab
+def scenario(seed):
+    lab = Lab(workers=1, seed=seed)
+    lab.node("worker-1").run("sleep 1; curl -s localhost:10248/healthz; sleep 1")
+    return lab
+"""
+    lab, stored = prepare(scenario, 1), Journal()
+    lab.kubectl("create namespace shop", echo=False)
+    for entry in Journal.loads(lab.cluster.dump_journal()):
+        if not is_node_request(entry):
+            stored.append(*entry)
+    assert len(stored) < len(lab.cluster.journal)
+    assert [entry.name for entry in since(scenario, stored) if entry.kind == "request"] == ["shop"]
 
 
 def test_a_request_to_the_api_server_is_replayed_once(tmp_path):

@@ -14,6 +14,7 @@ from k8slab.base.sim import request_log
 from k8slab.base.sim.journal import Entry
 from k8slab.base.sim.user_actions import Origin, UserAction
 from k8slab.course.lessons.checkpoints.own_files import is_own_file
+from k8slab.engine.cluster.entry_effects import is_node_request
 from k8slab.explain.views.action_labels import label_of
 
 if TYPE_CHECKING:
@@ -137,6 +138,8 @@ class LearnerActions:
     def _update(self, record: UserAction) -> None:
         new = record.inputs[self._earlier.get(record, 0) :]
         inputs = [(one, one.entry) for one in new if one.entry and one.entry.kind != "note"]
+        # A task repeats a command such as curl by its text, and must not count its requests as changes.
+        inputs = [(one, entry) for one, entry in inputs if not is_node_request(entry)]
         action = self._actions.get(record)
         if action is None:
             action = self._new_action(record)

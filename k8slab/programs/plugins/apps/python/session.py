@@ -302,8 +302,8 @@ class Session:
             raise IsADirectoryError(errno.EISDIR, "Is a directory", str(path))
         raise refused("No such file or directory", path)
 
-    def store(self, path: str, text: str) -> None:
-        """Write a file. Raises OSError if that is not allowed."""
+    def store(self, path: str, text: str, appended: int | None = None) -> None:
+        """Write a file, of which an append adds the last `appended` characters. Raises OSError if not allowed."""
         if len(text) > MAX_TEXT:
             raise Unfollowed("a file of many megabytes")
         # The steps are added without a budget check, because this may run in a finalizer, which cannot raise.
@@ -315,14 +315,14 @@ class Session:
         effects = self.shell.effects
         count = len(effects)
         try:
-            self.shell.save(full, text, False)
+            self.shell.save(full, text if appended is None else text[len(text) - appended :], appended is not None)
         except Refused as refusal:
             raise refused(refusal.reason, path) from None
         again = len(effects) == count + 1 and count > self.begun and effects[-2] is self._stored
         if again and effects[-2][:3] == effects[-1][:3]:
             # The previous write is dropped because no time has passed. Otherwise a long log would be stored once per
             # line.
-            del effects[-2]
+            self.shell.join_last_writes(appended is not None)
         self._stored = effects[-1] if effects else None
 
     def change(self, path: Any, text: str | None, folder: bool = False) -> None:

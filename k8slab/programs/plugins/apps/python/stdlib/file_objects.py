@@ -146,13 +146,14 @@ class File:
         unsaved, self._unsaved = self._unsaved, False
         if not unsaved or ("a" in self.mode and self._is_large):
             return
+        appended = max(len(self._data.getvalue()) - self._known, 0) if "a" in self.mode else None
         # Append after any data that other processes have written meanwhile.
         if "a" in self.mode and self.session.exists(self.name):
             text = self.session.read(self.name) + self._data.getvalue()[self._known :]
             self._data, self._known = io.StringIO(text), len(text)
             self._data.seek(0, 2)
         self._known = len(text := self._data.getvalue())
-        self.session.store(self.name, text)
+        self.session.store(self.name, text, appended)
 
     def close(self) -> None:
         """Flush and close the file."""

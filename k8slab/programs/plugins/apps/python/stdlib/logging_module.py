@@ -302,11 +302,11 @@ class _Appending:
 
     def __init__(self, session: Session, path: str, mode: str) -> None:
         self.session, self.path = session, path
-        session.store(path, session.read(path) if "a" in mode and session.exists(path) else "")
+        session.store(path, "", 0 if "a" in mode else None)
 
     def write(self, text: str) -> None:
         """Append text to the file."""
-        self.session.store(self.path, self.session.read(self.path) + text)
+        self.session.store(self.path, self.session.read(self.path) + text, len(text))
 
     def flush(self) -> None:
         """Do nothing, because the file is not buffered."""
