@@ -26,7 +26,7 @@ _ADVICE = {
         "{text} For Moodle, add the current worksheet and grade again; otherwise deduct any penalty yourself."
     ),
     Cause.LATE: '{text} Enter the penalty as negative points under "The whole exercise".',
-    Cause.MATCHED_BY_NAME: "{text} If that is wrong, press This is somebody else on the learner's page.",
+    Cause.MATCHED_BY_NAME: "{text} If that is wrong, correct it on the page of the learner with that name.",
     Cause.LOST_WORK: "{text} If that is wrong, add their submission and grade again.",
     Cause.KEPT_WORK: "{text} You can remove it on the Overview.",
     Cause.COLUMN: "{text} on the Publish page of the assignment",

@@ -46,7 +46,9 @@ def newest(found: Sequence[StoredResult], stored: StoredResult | None, graded: C
         has_moved = (
             bool(current.result.origin.terms.group) and before_digest in graded and before_digest not in regraded
         )
-        is_new = current.result.submission_sha256 != before_digest and not has_moved
+        # A result's own digest also changes if the instructor chooses other paths in the same files.
+        has_same_files = bool(stored.files_sha256) and stored.files_sha256 == current.files_sha256
+        is_new = current.result.submission_sha256 != before_digest and not (has_moved or has_same_files)
         current.has_old_time = stored.has_old_time or (is_new and current.decided == stored.decided)
     # If the time is outdated, it belongs to the version before this one.
     end = _timestamp(current) + current.has_old_time if current.time else math.inf
