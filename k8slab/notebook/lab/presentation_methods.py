@@ -190,7 +190,8 @@ class Stage(Explanation):
             The path of the file.
 
         Raises:
-            K8sLabError: An argument is invalid, the range has too many changes, or the file cannot be written.
+            K8sLabError: An argument is invalid, the range has too many changes, a password cannot be replaced, or the
+                file cannot be written.
 
         Examples:
             >>> lab = Lab()

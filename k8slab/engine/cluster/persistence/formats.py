@@ -17,7 +17,7 @@ FORMAT = 2
 #: The layout of a saved lab that has binary content (`binary_content.py`). Any other keeps `FORMAT`.
 CONTENT_FORMAT = 3
 #: Increases whenever a seed's history changes. `tools/raise_simulation.py` detects that with a digest of sample labs.
-SIMULATION = 20
+SIMULATION = 21
 HISTORY = "9183cb6ea236462b"
 #: The oldest simulation whose saved labs are replayed. Many of their histories are unchanged, and only a replay gives
 #: back the steps of a walkthrough.
