@@ -180,7 +180,9 @@ class _ScriptRun(NodeAccess):
         elif outcome.stopped_at is not None:
             return Output(texts["out"], texts["err"], 137)
         elif outcome.exit_at is None and outcome.again_at is not None and self.shell.now >= self.shell.patience:
-            texts["err"] += f"{STOPPED_WAITING} for this script. To wait for longer, run its loop in the terminal\n"
+            texts["err"] += (
+                "k8slab: the lab stopped waiting for this script. To wait for longer, run its loop in the terminal\n"
+            )
         elif outcome.exit_at is None:
             texts["err"] += "k8slab: this command would run forever, so it was stopped\n"
         return Output(texts["out"], texts["err"], outcome.code if outcome.exit_at is not None else 130)

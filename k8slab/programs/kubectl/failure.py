@@ -11,7 +11,7 @@ from typing import Any
 from k8slab.errors import ApiError, ConnectionRefused
 
 STOPPED_WAITING = "k8slab: the lab stopped waiting"
-STOPPED_WATCHING = f"{STOPPED_WAITING} for further changes. To watch for a set time, use --request-timeout"
+STOPPED_WATCHING = "k8slab: the lab stopped waiting for further changes. To watch for a set time, use --request-timeout"
 """The notice at the end of a watch. That is no error, because a watch has no outcome that it could miss."""
 INTERRUPTED = 130
 """The exit code after Ctrl-C, which the lab presses for a command that prints a container's output."""
@@ -42,10 +42,13 @@ class FlagError(CommandError):
 
 
 class StoppedWaiting(CommandError):
-    """The lab has ended a wait that real kubectl would continue, so the message is the lab's and not kubectl's."""
+    """The lab has ended a wait that real kubectl would continue, so the message is the lab's and not kubectl's.
 
-    def __init__(self, awaited: str, advice: str = "To set another time limit, use --timeout", code: int = 1) -> None:
-        super().__init__(f"{STOPPED_WAITING} for {awaited}. {advice}", code, plain=True)
+    Each caller writes out its whole notice, which starts with `STOPPED_WAITING`, so that it can be translated.
+    """
+
+    def __init__(self, notice: str, code: int = 1) -> None:
+        super().__init__(notice, code, plain=True)
 
 
 class ManyErrors(Exception):
@@ -64,9 +67,10 @@ class Exit(Exception):
         self.code = code
 
 
-def still_running(what: str, advice: str = "") -> StoppedWaiting:
-    """Return the error for a command that the lab has interrupted while it printed the output of a process."""
-    return StoppedWaiting(f"{what} to exit", f"It keeps running in the background. {advice}".rstrip(), INTERRUPTED)
+def still_running() -> StoppedWaiting:
+    """Return the error for a command that the lab has interrupted while it printed a container's output."""
+    notice = "k8slab: the lab stopped waiting for the container to exit. It keeps running in the background."
+    return StoppedWaiting(notice, INTERRUPTED)
 
 
 def system_reason(error: OSError) -> str:

@@ -29,7 +29,7 @@ def run(inv: Any) -> Steps[None]:
         raise CommandError(_TOO_MANY.format(len(inv.args)))
     word = inv.args[0] if len(inv.args) == 1 else "/".join(inv.args)
     if not (yield from attach(inv, find_pod(inv, word))):
-        raise still_running("the container")
+        raise still_running()
 
 
 def attach(inv: Any, pod: dict[str, Any], to_end: bool = False) -> Steps[bool]:

@@ -162,7 +162,7 @@ def _tar(inv: Any, place: Place, command: list[str], data: bytes) -> Steps[dict[
     inv.stdin = data.decode("utf-8", "surrogateescape")
     status = yield from open_session(inv, "exec", pod, options).to_end()
     if status is None:
-        raise StoppedWaiting("the copy", "Copy fewer files at a time")
+        raise StoppedWaiting("k8slab: the lab stopped waiting for the copy. Copy fewer files at a time")
     return status
 
 

@@ -254,13 +254,15 @@ def _attach(inv: Any, pod: Data, container: str) -> Steps[None]:
     for message in waits.messages:
         inv.warn(f"container {container}: {message}")
     if not begun:
-        raise StoppedWaiting(f"container {container} to start", "To see why it has not, describe the Pod")
+        raise StoppedWaiting(
+            f"k8slab: the lab stopped waiting for container {container} to start. To see why, describe the Pod"
+        )
     if waits.ended:
         inv.write(inv.access.logs(metadata["name"], metadata["namespace"], {"container": container}))
         return
     inv.flags["container"] = container
     if not (yield from attach(inv, inv.access.get(pods, metadata["name"], metadata["namespace"]), to_end=True)):
-        raise still_running("the container")
+        raise still_running()
 
 
 class _Waiting:

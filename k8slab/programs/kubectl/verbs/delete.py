@@ -180,7 +180,8 @@ def not_gone(remaining: list[Info], deadline: Deadline) -> list[CommandError]:
     if deadline.is_from_flag or not remaining:
         return [timed_out(info) for info in remaining]
     names = ", ".join(f"{info.resource.plural}/{info.name}" for info in remaining)
-    return [StoppedWaiting(f"the deletion of {names}")]
+    notice = f"k8slab: the lab stopped waiting for the deletion of {names}. To set another time limit, use --timeout"
+    return [StoppedWaiting(notice)]
 
 
 def _named(info: Info) -> dict[str, Any]:

@@ -223,7 +223,10 @@ class _Drain:
                 if each.error:
                     self.inv.complain(each.error)
             names = ", ".join(f"{pod['namespace']}/{pod['name']}" for pod in pods)
-            raise StoppedWaiting(f"the eviction of {names} from node/{self.node}")
+            raise StoppedWaiting(
+                f"k8slab: the lab stopped waiting for the eviction of {names} from node/{self.node}. "
+                "To set another time limit, use --timeout"
+            )
 
     def _go_on(self, eviction: _Eviction, deadline: int | None) -> None:
         now, metadata = self.inv.session.clock.now, eviction.pod["metadata"]

@@ -6,7 +6,7 @@ from typing import Any
 
 from k8slab.programs.kubectl import builder
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError, still_running
+from k8slab.programs.kubectl.failure import INTERRUPTED, CommandError, StoppedWaiting
 from k8slab.programs.kubectl.flags import period, several
 from k8slab.programs.kubectl.sessions import ENDED, STREAMS, Conversation, check, find_pod, open_session, phase
 from k8slab.programs.kubectl.terminal import Silence, explain, talk, wants_typing
@@ -31,7 +31,9 @@ def run(inv: Any) -> Steps[None]:
         way = Silence
     status = yield from open_session(inv, "exec", pod, options, way).to_end()
     if status is None:
-        raise still_running("the command")
+        raise StoppedWaiting(
+            "k8slab: the lab stopped waiting for the command to exit. It keeps running in the background.", INTERRUPTED
+        )
     check(status)
 
 

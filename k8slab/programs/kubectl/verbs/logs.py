@@ -8,7 +8,7 @@ from k8slab.base.sim.clock import MINUTE, SECOND
 from k8slab.errors import ApiError
 from k8slab.programs.kubectl import builder, duration
 from k8slab.programs.kubectl.command import Command
-from k8slab.programs.kubectl.failure import CommandError, UsageError, still_running
+from k8slab.programs.kubectl.failure import INTERRUPTED, CommandError, StoppedWaiting, UsageError
 from k8slab.programs.kubectl.flags import SELECTOR, boolean, integer, period, text
 from k8slab.programs.kubectl.podspec import all_containers
 from k8slab.programs.kubectl.waiting import Steps, is_live
@@ -227,7 +227,11 @@ def _follow(inv: Any, streams: list[tuple[Pod, str]], shown: list[str]) -> Steps
     is_stopped = yield from follow(inv, progress, LONGEST if ends else ENOUGH)
     if is_stopped and not all(_has_ended(inv, *each, is_exact=True) for each in streams):
         progress()
-        raise still_running("the container", "To follow its log for a set time, use --request-timeout")
+        raise StoppedWaiting(
+            "k8slab: the lab stopped waiting for the container to exit. It keeps running in the background. "
+            "To follow its log for a set time, use --request-timeout",
+            INTERRUPTED,
+        )
 
 
 def _has_ended(inv: Any, pod: Pod, container: str, is_exact: bool = False) -> bool:

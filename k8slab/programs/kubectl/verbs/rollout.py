@@ -73,7 +73,9 @@ def _await_news(info: Info, collector: Collector, seen: int, deadline: Deadline)
         return
     if deadline.is_from_flag:
         raise CommandError("timed out waiting for the condition")
-    raise StoppedWaiting(f"the rollout of {info.label}")
+    raise StoppedWaiting(
+        f"k8slab: the lab stopped waiting for the rollout of {info.label}. To set another time limit, use --timeout"
+    )
 
 
 def _state(obj: dict[str, Any]) -> Hashable:

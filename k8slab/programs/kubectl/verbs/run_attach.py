@@ -7,7 +7,7 @@ from typing import Any
 from k8slab.base.sim.clock import SECOND
 from k8slab.errors import ApiError
 from k8slab.programs.kubectl import duration
-from k8slab.programs.kubectl.failure import INTERRUPTED, CommandError, StoppedWaiting, still_running
+from k8slab.programs.kubectl.failure import INTERRUPTED, CommandError, StoppedWaiting
 from k8slab.programs.kubectl.sessions import ENDED, phase
 from k8slab.programs.kubectl.verbs.attach import attach
 from k8slab.programs.kubectl.waiting import Steps
@@ -46,8 +46,15 @@ def stay(inv: Any, pod: Pod) -> Steps[None]:
             return
         is_kept = is_kept or inv.flags["restart"] != "Always"
         if is_kept:
-            raise still_running("the Pod", f"To stop it, run `kubectl delete pod {name}`")
-        raise StoppedWaiting("the Pod to exit", "If it exits by itself, add --restart=Never", INTERRUPTED)
+            raise StoppedWaiting(
+                "k8slab: the lab stopped waiting for the Pod to exit. It keeps running in the background. "
+                f"To stop it, run `kubectl delete pod {name}`",
+                INTERRUPTED,
+            )
+        raise StoppedWaiting(
+            "k8slab: the lab stopped waiting for the Pod to exit. If it exits by itself, add --restart=Never",
+            INTERRUPTED,
+        )
     except (GeneratorExit, Interrupted):
         is_kept = True  # Ctrl-C kills kubectl before it can delete the Pod.
         raise
