@@ -239,3 +239,23 @@ def test_commands_and_pages_give_the_same_record(tmp_path, seed):
             maximum = assignment.weight or assignment.points
             grades = {row[0]: rounded(100 * float(row[2]) / maximum) for row in term if row[2]}
             assert {row[2]: float(row[4]) for row in rows_of(worksheets[0]) if row[4]} == grades
+
+
+@pytest.mark.usefixtures("warm")
+def test_only_changed_files_put_the_submission_time_in_doubt(tmp_path):
+    assignment = events.Assignment(weight=None, has_criterion=False)
+    commands = Commands(tmp_path / "commands", assignment)
+
+    def state():
+        return {row[0]: row[3] for row in commands.record()[0]}[email("d")]
+
+    assignment.versions["d"] = events.Version(events.DUE_DAY, "red", "large")
+    commands.download()
+    assignment.decisions["d"] = "final"
+    commands.decide("d")
+    assert state() == "unpublished"
+
+    # The day stays the same, as it does in a worksheet that is older than the download.
+    assignment.versions["d"] = events.Version(events.DUE_DAY, events.RIGHT_COLOR, "large")
+    commands.download()
+    assert state() == "undecided"

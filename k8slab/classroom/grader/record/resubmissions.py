@@ -5,11 +5,13 @@ from __future__ import annotations
 import math
 from collections.abc import Collection, Sequence
 
+import msgspec
 from msgspec.structs import replace
 
 from k8slab.classroom.grader.model.late_penalty import Rule, counting_version
 from k8slab.classroom.grader.model.submission import HUB_SYSTEM
-from k8slab.classroom.grader.run.graded_batch import StoredResult
+from k8slab.classroom.grader.record.database import Gradebook
+from k8slab.classroom.grader.run.graded_batch import Details, StoredResult
 
 
 def _timestamp(one: StoredResult) -> float:
@@ -21,7 +23,20 @@ def _is_same_work(first: StoredResult, second: StoredResult) -> bool:
     return (one.submission_sha256, one.origin.place) == (other.submission_sha256, other.origin.place)
 
 
-def newest(found: Sequence[StoredResult], stored: StoredResult | None, graded: Collection[str]) -> StoredResult:
+def _has_changed(book: Gradebook, before: StoredResult, now: StoredResult) -> bool:
+    """Return whether two results are for different work."""
+    if before.result.submission_sha256 == now.result.submission_sha256:
+        return False
+    if not (before.details and now.details and (now.result.files or now.result.alternatives)):
+        return True
+    # The digest of graded files also changes with the chosen paths, the exercise's notebook and the release.
+    old, new = (msgspec.json.decode(book.file(one.details), type=Details).work for one in (before, now))
+    return {(one.name, *one.text.splitlines()) for one in old} != {(one.name, *one.text.splitlines()) for one in new}
+
+
+def newest(
+    book: Gradebook, found: Sequence[StoredResult], stored: StoredResult | None, graded: Collection[str]
+) -> StoredResult:
     """Return a learner's newest result with their earlier ones, given a run's results in the order of the downloads.
 
     ``graded`` has the digests of all the work in that run.
@@ -46,9 +61,7 @@ def newest(found: Sequence[StoredResult], stored: StoredResult | None, graded: C
         has_moved = (
             bool(current.result.origin.terms.group) and before_digest in graded and before_digest not in regraded
         )
-        # A result's own digest also changes if the instructor chooses other paths in the same files.
-        has_same_files = bool(stored.files_sha256) and stored.files_sha256 == current.files_sha256
-        is_new = current.result.submission_sha256 != before_digest and not (has_moved or has_same_files)
+        is_new = not has_moved and _has_changed(book, stored, current)
         current.has_old_time = stored.has_old_time or (is_new and current.decided == stored.decided)
     # If the time is outdated, it belongs to the version before this one.
     end = _timestamp(current) + current.has_old_time if current.time else math.inf

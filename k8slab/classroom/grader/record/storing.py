@@ -63,7 +63,7 @@ def store(
     graded = {one.result.submission_sha256 for one in results}
     for key, found in new.items():
         counted = found if source == values.PAGE else found[-1:]
-        book.put(values.RESULT, key, resubmissions.newest(counted, old.get(key), graded))
+        book.put(values.RESULT, key, resubmissions.newest(book, counted, old.get(key), graded))
     for key, one in kept.items():
         book.put(values.RESULT, key, one)
     if any(one.rank for mentions in batch.mentions for one in mentions):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
@@ -144,21 +143,11 @@ def _stored(
     stored.own_id = raw.own_id if raw.own_id != result.student else ""
     stored.matched_name, stored.is_draft = clean(raw.matched_name), raw.is_draft
     stored.is_unlisted = raw.is_unlisted
-    stored.files_sha256 = _files_digest(raw) if raw.system == "Moodle" else ""
     stored.is_exercise_assumed = not order.exercise and (raw.is_assumed or result.verdict == WRONG_EXERCISE)
     stored.decided = rules.instructions.decided(result.exercise, result.student, result.login is not None)
     if raw.attempt > 1 or (raw.id, raw.exercise) in batch.too_late:
         stored.cutoff = cutoff_text(rules.own_deadline(result.exercise, result.student, result.origin.terms))
     return stored
-
-
-def _files_digest(raw: RawSubmission) -> str:
-    """Return a digest of what the learner submitted, which does not depend on the paths that are graded."""
-    digests = []
-    for file in filter(None, (raw.notebook, *raw.files)):
-        with file.path.open("rb") as content:
-            digests.append(hashlib.file_digest(content, "sha256").digest())
-    return hashlib.sha256(b"".join(sorted(digests))).hexdigest()
 
 
 def _has_both(raw: RawSubmission, result: Result, rules: ClassRules) -> bool:

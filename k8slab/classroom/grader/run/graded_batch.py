@@ -38,8 +38,7 @@ class StoredResult(Struct, omit_defaults=True):
     ``cutoff`` is the time that selected this one ("none" without a cutoff). An imported result still has its penalty.
 
     A download has only the newest version, so ``earlier`` keeps those of earlier downloads, oldest first.
-    ``has_old_time`` means that the work has changed while its submission time has not. Only Moodle's downloads can
-    have such a time, so only they have ``files_sha256``, the digest of all submitted files. ``unread`` has the files
+    ``has_old_time`` means that the work has changed while its submission time has not. ``unread`` has the files
     that may be the work of a learner who got no points. ``scores_with_login`` has the checks' scores with a login that
     is in doubt. ``own_id``, ``matched_name``, ``is_draft`` and ``is_unlisted`` are as in `RawSubmission`.
     ``is_login_unlisted`` means that no list gives the notebook's login to the learner, and ``is_exercise_assumed`` that
@@ -60,7 +59,6 @@ class StoredResult(Struct, omit_defaults=True):
     is_imported: bool = False
     earlier: list[StoredResult] = []
     has_old_time: bool = False
-    files_sha256: str = ""
     own_id: str = ""
     matched_name: str = ""
     is_draft: bool = False
