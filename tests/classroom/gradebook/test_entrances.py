@@ -243,7 +243,7 @@ def test_commands_and_pages_give_the_same_record(tmp_path, seed):
 
 @pytest.mark.usefixtures("warm")
 def test_only_changed_files_put_the_submission_time_in_doubt(tmp_path):
-    assignment = events.Assignment(weight=None, has_criterion=False)
+    assignment = events.Assignment(weight=None, has_criterion=False, checked_size="large")
     commands = Commands(tmp_path / "commands", assignment)
 
     def state():
