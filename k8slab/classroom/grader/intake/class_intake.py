@@ -129,8 +129,8 @@ def take_in(order: Order, rules: ClassRules, into: Path, regraded: Sequence[Resu
     warnings += [*identification.warnings, *_unknown_assignments(learners, exercises, rules)]
     found = _submissions(hand_ins, decisions, rules, into)
     present = {one.id for one in hand_ins}
-    known = {as_id(one.id) for one in learners.learners} | set(map(student_id, hand_ins))
-    proposals = [one for one in identification.proposals(enrolment.proposals) if one.learner in known]
+    class_ids = {as_id(one.id) for one in learners.learners} | set(map(student_id, hand_ins))
+    proposals = [one for one in identification.proposals(enrolment.proposals) if one.learner in class_ids]
     batch = Batch(
         raw=hand_ins,
         submissions=found,
