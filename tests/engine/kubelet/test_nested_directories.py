@@ -5,6 +5,7 @@ import json
 import pytest
 
 from k8slab import Lab
+from k8slab.engine.kubelet.server import execs
 from tests.programs.plugins.commands.test_workshop_commands import SLEEP, start
 
 PATHS = {"all": "/", "outer": "/vol", "inner": "/vol/in"}
@@ -47,10 +48,14 @@ def test_who_has_all_of_a_machine_sees_what_is_written_there_later(mounted):
 
 
 @pytest.mark.parametrize("paths", [("/x", "/x", "/x/in"), ("/x/in", "/x", "/x"), ("/", "/x/in", "/x/in")])
-def test_one_pod_may_mount_a_directory_several_times(paths):
+def test_one_pod_may_mount_a_directory_several_times(paths, monkeypatch):
     volumes = [{"name": f"v{number}", "hostPath": {"path": path}} for number, path in enumerate(paths)]
     mounts = [{"name": each["name"], "mountPath": f"/{each['name']}"} for each in volumes]
     lab = start("busybox", {"volumes": volumes}, command=SLEEP, volumeMounts=mounts)
     files = [f"/v{number}{'/x/in'.removeprefix(path.rstrip('/'))}/f" for number, path in enumerate(paths)]
     sh(lab, "p", f"echo a >> {files[0]}; echo b >> {files[0]}")
     assert sh(lab, "p", f"cat {' '.join(files)}") == "a\nb\n" * 3
+    # A long loop's writes are delivered in batches.
+    monkeypatch.setattr(execs, "SINGLE_WRITES", 4)
+    sh(lab, "p", f"for n in $(seq 5); do echo c >> {files[1]}; echo d >> {files[2]}; done")
+    assert sh(lab, "p", f"cat {' '.join(files)}") == ("a\nb\n" + "c\nd\n" * 5) * 3

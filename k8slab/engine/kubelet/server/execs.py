@@ -30,6 +30,7 @@ from k8slab.programs.runtime.appended_files import appended_text, whole
 from k8slab.programs.runtime.console import MAIN
 from k8slab.programs.runtime.dialects import SHELLS
 from k8slab.programs.runtime.filesystem import FileSystem
+from k8slab.programs.runtime.mounts import aliases
 from k8slab.programs.runtime.outcome import FOREVER, LOST
 from k8slab.programs.runtime.packages import anywhere
 from k8slab.programs.runtime.program import Program
@@ -64,6 +65,8 @@ class Exec(Session):
     _batch: dict[str, Any] | None = None
     #: For each time and path, the writes that have arrived early minus those that have arrived at their time.
     _balance: Counter[tuple[int, str]] | None = None
+    #: The other paths of the file that was last appended to. The append arrives for each, and must count only once.
+    _same_file: dict[str, Any] | None = None
     _is_warned = False
 
     def __init__(self, worker: Worker, container: Container, options: dict[str, Any], sink: Any) -> None:
@@ -296,7 +299,13 @@ class Exec(Session):
         return (before or "") + suffix if is_new else before
 
     def _write(self, at: int, path: str, text: Any) -> None:
-        text = self._content(at, path, text, self._count_write(at, path, is_early=False))
+        is_new = self._count_write(at, path, is_early=False)
+        if self._same_file and path in self._same_file:
+            text = self._same_file.pop(path)
+        else:
+            is_append = appended_text(self.process.marked(at, path, text)) is not None
+            text = self._content(at, path, text, is_new)
+            self._same_file = dict.fromkeys(aliases(self.process.mounts, path), text) if is_append else None
         self._writes += 1
         if self._writes <= SINGLE_WRITES:
             write_file(self.worker, self.container, path, whole(text), by=self)
