@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import copy
 import gc
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Protocol, Self
 
 from msgspec.structs import astuple
@@ -16,10 +16,9 @@ from msgspec.structs import replace as replaced
 from k8slab.base.lazy import lazy_imports
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.not_simulated import MAX_RESULTS, Isolated, NotSimulated
-from k8slab.programs.containers.file_changes import FileChanges
 from k8slab.programs.containers.webserver import unhidden
 from k8slab.programs.runtime import queries
-from k8slab.programs.runtime.appended_files import Appends, after_write, appended_text, as_append, thinned, whole
+from k8slab.programs.runtime.appended_files import Appends, as_append, thinned, whole
 from k8slab.programs.runtime.budget import MEMORY, PROCESS_STEPS, Budget
 from k8slab.programs.runtime.console import EOF, SCREEN, SIZE, TEXT, Arrival, Input, Terminal, add_input, first_at
 from k8slab.programs.runtime.dialects import SHELLS
@@ -39,6 +38,7 @@ from k8slab.programs.runtime.wakeups import Wakeups
 from k8slab.programs.shell.endless import endless, is_felt, may_read_files, only_asks
 
 with lazy_imports(globals()):
+    from k8slab.programs.containers.file_changes import FileChanges
     from k8slab.programs.containers.placeholder_page import PlaceholderPage
     from k8slab.programs.containers.response_samples import Samples
     from k8slab.programs.shell import pacing
@@ -361,22 +361,6 @@ class Execution:
                 self._point = (point.before, told[: point.told]) if now is not None and point.before else None
         self._reach = self._asked = -1
 
-    def last_iteration(self) -> tuple[int, dict[str, str]] | None:
-        """Return the lab time and the variables at the checkpoint of the script's loop; None if it has none."""
-        state = self._point[0].state if self._point is not None else None
-        return (self.started + state["now"], state["vars"]) if state else None
-
-    def skip_iterations(self, until: int) -> None:
-        """Continue the script's loop of requests at a later lab time.
-
-        The journal does not record this, so it is only for a fork that is thrown away.
-        """
-        if self._point is not None and self.started + self._point[0].state["now"] < until:
-            point, told = self._point
-            del self.answers[point.state["answered"] :]
-            self._point = point._replace(state=point.state | {"now": until - self.started}, before=None), told
-            self._outcome, self._reach, self._asked = None, -1, -1
-
     def image_files(self) -> dict[str, str]:
         """Return the initial file system: the image's files, mounted volumes, and the kubelet's files in /etc."""
         if self.etc is None:
@@ -384,41 +368,6 @@ class Execution:
         base = files_of(self.image, "busybox" in self.packages, "apk" in self.packages) if self.packages else {}
         made = {self.cwd.rstrip("/") + "/": ""} if self.cwd.strip("/") else {}
         return {**uncovered(base, self.mounts), **self.etc(), **made, **self.files}
-
-    def files_at(self, now: int) -> dict[str, str]:
-        """Return the file system at lab time `now`."""
-        if self.script is None and self.neighbour is not None:
-            return self.neighbour.files_at(now)
-        files = self.image_files()
-        if self.script is None and not self.outside and self.shared is None:
-            return files
-        self.effects("file", now, since=now)  # The scripts run first, because a new run invalidates the cache.
-        sources = self._selected[0], self.outside
-        counts = len(self.outside), self.shared.generation if self.shared is not None else 0
-        changes = self._file_changes
-        if changes is None or changes.until > now or not changes.is_from(sources, counts):
-            changes = self._file_changes = FileChanges(sources, counts, self.started)
-        changes.add(self.effects("file", now, changes.until), now)
-        return changes.applied_to(files)
-
-    def versions(self, path: str, until: int) -> list[tuple[int, str | None]]:
-        """Return each version of a file since the start, with its time in Unix microseconds. None means removed."""
-        found = [(self.wall, self.image_files().get(path))]
-        for at, name, text in self.effects("file", until):
-            if name == path:
-                content = after_write(found[-1][1] or "", text) if at > self.started else whole(text)
-                found.append((self.wall + at - self.started, content))
-        return found
-
-    def last_writes(self, path: str, now: int) -> Iterator[tuple[int, str | None]]:
-        """Yield the lab time of each write to a file, the newest first, with the text that it appended or None."""
-        until, period = now, SECOND
-        while until >= self.started and self.running is None:
-            for at, name, text in reversed(self.effects("file", until, until - period)):
-                # An external write of the moment `until` is stamped a microsecond later, so two periods have it.
-                if name == path and (at <= until or until == now):
-                    yield at, appended_text(text)
-            until, period = until - period, 2 * period
 
     def marked(self, at: int, path: str, text: Any) -> Any:
         """Return the content of the script's write at a lab time, marked if it is an append."""
@@ -440,22 +389,12 @@ class Execution:
         own = self._with_outside(self._marked(own) if self.neighbour is None else own, until, since)
         return sorted([*theirs, *own], key=when) if theirs else own
 
-    def own_writes(self, until: int, since: int = -FOREVER) -> list[tuple[int, Any, Any]]:
-        """Return the script's writes and direct external writes to the container, as (lab time, path, text)."""
-        return self._with_outside(self._own_effects("file", until, since), until, since)
-
     def _with_outside(self, own: list[tuple[int, Any, Any]], until: int, since: int) -> list[tuple[int, Any, Any]]:
         if not self.outside:
             return own
         # `touch` stamps a write one microsecond later, so include that to make it visible now.
         stamped = ((self.started + at, path, text) for at, path, text in self.outside)
         return sorted([*(write for write in stamped if since < write[0] <= until + 1), *own], key=when)
-
-    def written_so_far(self) -> list[tuple[int, str, Any]]:
-        """Return what the script has written so far in its current run, as (lab time, path, text)."""
-        told = self._point[1] if self._point is not None else []
-        effects = self.running.effects if self.running is not None else []
-        return [(self.started + at, path, text) for at, kind, path, text in (*told, *effects) if kind == "file"]
 
     @property
     def predictable_until(self) -> int:

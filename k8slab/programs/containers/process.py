@@ -140,6 +140,22 @@ class Process(Consumption):
         is_interrupted = any(each.kind == INTERRUPT for each in self.arrivals or ())
         return lines if is_interrupted or self._tail_failure() else [*lines, (self.started + outcome.exit_at, OUTLIVED)]
 
+    def last_iteration(self) -> tuple[int, dict[str, str]] | None:
+        """Return the lab time and the variables at the checkpoint of the script's loop; None if it has none."""
+        state = self._point[0].state if self._point is not None else None
+        return (self.started + state["now"], state["vars"]) if state else None
+
+    def skip_iterations(self, until: int) -> None:
+        """Continue the script's loop of requests at a later lab time.
+
+        The journal does not record this, so it is only for a fork that is thrown away.
+        """
+        if self._point is not None and self.started + self._point[0].state["now"] < until:
+            point, told = self._point
+            del self.answers[point.state["answered"] :]
+            self._point = point._replace(state=point.state | {"now": until - self.started}, before=None), told
+            self._outcome, self._reach, self._asked = None, -1, -1
+
     def _again(self, outcome: Outcome) -> int | None:
         """Return the lab time at which the script must be simulated further, or None."""
         if outcome.again_at is None or self.is_lost(outcome, self.clock.now):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from k8slab.programs.containers.execution import Execution
+from k8slab.programs.containers.file_history import FileHistory
 from k8slab.programs.runtime.program import Program
 from k8slab.programs.runtime.registry import process_spec
 from k8slab.programs.runtime.titles import (
@@ -24,7 +24,7 @@ DAEMON = 40
 """The PID of the first server that a script starts in the background."""
 
 
-class RunningServers(Execution):
+class RunningServers(FileHistory):
     """A process that knows which server programs its command line or its script has started."""
 
     __slots__ = ()

@@ -21,7 +21,7 @@ with lazy_imports(globals()):
     from html import escape
 
 if TYPE_CHECKING:
-    from k8slab.programs.containers.execution import Execution
+    from k8slab.programs.containers.file_history import FileHistory
     from k8slab.programs.containers.placeholder_page import PlaceholderPage
     from k8slab.programs.containers.process import Process
     from k8slab.programs.runtime.program import Program
@@ -90,7 +90,7 @@ def _response(process: Process, program: Program, request: HTTPRequest, now: int
     return Answer(status, program.body if status == 200 else "", log=(line,) if program.stand_in else ())
 
 
-def current_files(process: Execution, now: int) -> Files:
+def current_files(process: FileHistory, now: int) -> Files:
     """Return a process's files, with what other Pods have written to its volumes by now."""
     files, main = process.files_at(now), process.neighbour or process
     is_current = main.mounts and main.ask and now == main.clock.now
@@ -98,7 +98,7 @@ def current_files(process: Execution, now: int) -> Files:
     return {path: text for path, text in {**files, **foreign}.items() if text is not None} if foreign else files
 
 
-def _served_files(process: Execution, now: int) -> Files:
+def _served_files(process: FileHistory, now: int) -> Files:
     """Return a server's files. It would mistake the whiteout of a removed directory for a file in that directory."""
     files = current_files(process, now)
     if REMOVED_DIRECTORY not in "\n".join(files):  # This is much faster than a loop, and runs for every request.
@@ -106,7 +106,7 @@ def _served_files(process: Execution, now: int) -> Files:
     return {path: text for path, text in files.items() if not path.endswith(REMOVED_DIRECTORY)}
 
 
-def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
+def site_of(process: FileHistory, now: int, budget: Budget | None = None) -> Site:
     """Return a server's environment (`Site`) for handling a request."""
 
     def versions(path: str) -> list[tuple[int, str | None]]:
@@ -128,7 +128,7 @@ def site_of(process: Execution, now: int, budget: Budget | None = None) -> Site:
     )
 
 
-def _page(process: Execution, text: str, status: int) -> Answer:
+def _page(process: FileHistory, text: str, status: int) -> Answer:
     """Return a program's page, with placeholders such as `{hostname}` filled in."""
     tag = Origin(process.image).tag
     hostname = process.env.get("HOSTNAME", "localhost")

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple, Protocol
 
-from k8slab.engine.kubelet.volumes.concurrent_writes import Edit, merged
+from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.volumes.setup import ITSELF, Files
 from k8slab.programs.runtime.filesystem import MARK
+
+with lazy_imports(globals()):
+    from k8slab.engine.kubelet.volumes.concurrent_writes import Edit, merged
 
 ROOT = "/"
 FOLDER = "/"

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 from k8slab.base.lazy import lazy_imports
 from k8slab.engine.kubelet.pod.container import RUNNING, Container
 from k8slab.engine.kubelet.volumes.backing_store import FOLDER, ROOT, Storage, User, updated
-from k8slab.engine.kubelet.volumes.concurrent_writes import Edit, edits
 from k8slab.engine.kubelet.volumes.flushing import Flusher
 from k8slab.engine.kubelet.volumes.hostpath import HostPaths
 from k8slab.engine.kubelet.volumes.paths import mount_path, sub_path
@@ -28,6 +27,7 @@ from k8slab.programs.shell.endless import may_read_files
 with lazy_imports(globals()):
     from k8slab.engine.kubelet.host.log_files import logs
     from k8slab.engine.kubelet.host.runtime_files import live_files
+    from k8slab.engine.kubelet.volumes.concurrent_writes import Edit, edits
     from k8slab.engine.kubelet.volumes.mounted_logs import MountedLogs
 
 if TYPE_CHECKING:
