@@ -98,7 +98,9 @@ def dump_disks(cluster: Any) -> Iterator[Record]:
     places |= {id(kubelet.directories): (name, kubelet.directories) for name, kubelet in cluster.kubelets.items()}
     found = {place: dict(storage.kept) for place, (_, storage) in places.items()}
     for (storage, key), changes in _unflushed(cluster).items():
-        written = {path: storage.result(each) for path, each in changes.items()}
+        # The frozen engine that opens format 1 does not merge the writes of several Pods, so the last one counts.
+        is_merged = isinstance(storage, Storage)
+        written = {path: storage.result(each) if is_merged else each[-1].text for path, each in changes.items()}
         found[id(storage)][key] = updated(found[id(storage)].get(key) or {}, written)
     for place, (machine, _) in places.items():
         for key, files in found[place].items():
