@@ -2,6 +2,7 @@
 
 - `hints`: help with mistakes in commands and manifests
 - `views`: pure pictures: data in, SVG and HTML out
+- `quiz`: the data of questions about a user's own objects
 - `what_if`: the history that another value of a field would have caused
 - `diagnosis`, `chaos`: rules that trace a symptom or a request to its cause, and the help policy; chaos experiments
 - `walkthrough`: who acted after a command, and why

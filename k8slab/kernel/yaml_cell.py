@@ -7,7 +7,6 @@ from typing import Any
 
 from k8slab.base.i18n import N_, _, translate
 from k8slab.course.checks.answers import field, objects_in, opened, yaml_cells
-from k8slab.course.checks.desired_state import YamlCell
 from k8slab.course.exercises.cell_history import take_replayed
 from k8slab.explain.hints import fullwidth, pasted_text
 from k8slab.explain.hints.commands import hint_line, without_backticks
@@ -15,6 +14,7 @@ from k8slab.explain.hints.manifest import for_rejection
 from k8slab.explain.hints.yaml_errors import pointed
 from k8slab.explain.hints.yaml_syntax import command_line
 from k8slab.notebook.lab import Lab, Output
+from k8slab.notebook.lab.desired_state import YamlCell
 
 COMMAND_IN_YAML = N_("error: line {line}: a YAML cell cannot contain commands. Move this line to a cell of its own.")
 #: kubectl's error for one object, up to the next one.

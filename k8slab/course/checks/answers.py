@@ -11,13 +11,13 @@ from collections.abc import Callable, Collection, Iterable, Mapping, MutableMapp
 from contextlib import suppress
 from typing import Any
 
-from k8slab.course.checks.desired_state import AnswerRun, Declared, Key, Start, YamlCell, declared_on
 from k8slab.course.checks.earlier_attempts import left_out
 from k8slab.course.checks.left_out import Answer as Answer
 from k8slab.course.checks.left_out import LeftOut, Part, Reason, joined
 from k8slab.explain.hints.manifest import field as field
 from k8slab.explain.hints.manifest import objects_in as objects_in
 from k8slab.kube.api import codec, documents
+from k8slab.notebook.lab.desired_state import AnswerRun, Declared, Key, Start, YamlCell, declared_on
 
 #: The name under which a notebook's namespace holds its ``YamlCells``.
 VARIABLE = "_k8slab_yaml_cells"

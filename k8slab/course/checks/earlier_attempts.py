@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from itertools import combinations
 from typing import Any
 
-from k8slab.course.checks.desired_state import Declared
 from k8slab.course.checks.left_out import Reason
 from k8slab.explain.hints.manifest import field
+from k8slab.notebook.lab.desired_state import Declared
 
 Dropped = dict[Declared, tuple[Reason, list[Declared]]]
 

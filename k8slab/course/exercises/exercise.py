@@ -28,7 +28,6 @@ from k8slab.course.checks.answers import (
     pin,
 )
 from k8slab.course.checks.check import FILES, Check, Verdict, has_several_tasks, run_checks
-from k8slab.course.checks.desired_state import Start
 from k8slab.course.checks.left_out import best_answer
 from k8slab.course.checks.prepared import prepare, scenario_of, version_of
 from k8slab.course.exercises import answer_notes, help_log, markdown_answers, rehearsal
@@ -47,6 +46,7 @@ from k8slab.course.structure.content import find, has_author_copy, nearest
 from k8slab.course.structure.release import object_cells, read_exercise
 from k8slab.course.structure.steps import step_after
 from k8slab.course_files.marked_cells import ReleaseError
+from k8slab.notebook.lab.desired_state import Start
 
 if TYPE_CHECKING:
     from k8slab.course.exercises.hand_in import HandIn

@@ -19,7 +19,6 @@ from k8slab.classroom.grader.workers.session import Session
 from k8slab.course.checks.answers import is_blank, is_manifest_name
 from k8slab.course.checks.behavior_pods import BATCH, pods_of
 from k8slab.course.checks.check import QUIET, SETTLING
-from k8slab.course.checks.desired_state import Key, Start, declared_on
 from k8slab.course.checks.prepared import scenario_of
 from k8slab.course.checks.selection import is_managed, pod_spec
 from k8slab.course.checks.shortcuts import without_shortcuts
@@ -32,6 +31,7 @@ from k8slab.course_files.learner_files import REQUIREMENTS
 from k8slab.engine.cluster.cluster import enter_recorded
 from k8slab.errors import K8sLabError
 from k8slab.notebook.lab import Lab
+from k8slab.notebook.lab.desired_state import Key, Start, declared_on
 
 #: The seconds of CPU time for the solution, as in grading.
 TIMEOUT = 60
