@@ -1,0 +1,221 @@
+"""One run of an experiment. Its cluster is new, so nothing that the question leaves out can decide the answer."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from copy import deepcopy
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from k8slab.base.sim.clock import SECOND
+from k8slab.engine.cluster.cluster import enter
+from k8slab.errors import K8sLabError
+from k8slab.explain.analysis.fields import condition, field
+from k8slab.explain.analysis.graph import Key
+from k8slab.explain.analysis.template import is_ready
+from k8slab.explain.analysis.workloads import is_recovered, pods_of
+from k8slab.explain.chaos.forks import workload_graph
+from k8slab.notebook.lab.quiz.experiment import Experiment, Result, Unfair
+from k8slab.notebook.lab.quiz.work import LONG_RUNNING, Manifest, Manifests, Work
+
+if TYPE_CHECKING:
+    from k8slab.notebook.lab.lab import Lab
+
+WORKERS = ("worker-1", "worker-2", "worker-3")
+#: The seconds that Pods get to become ready.
+STARTING = 300
+#: The image of the Pods that an experiment adds.
+TOOLS = "busybox:1.37"
+#: Other objects need these, so they are created first.
+_FIRST = ("Namespace", "CustomResourceDefinition", "PriorityClass", "StorageClass", "ServiceAccount")
+
+
+class Clusters:
+    """The new clusters for the questions about one lab. They have its version and its images."""
+
+    def __init__(self, lab: Lab) -> None:
+        self._class = type(lab)
+        setup = lab.cluster.setup
+        self._setup = {name: setup[name] for name in ("kubernetes", "images") if name in setup}
+        self._images = [one for one in lab.cluster.journal.entries if one.kind == "image"]
+
+    @cached_property
+    def _empty(self) -> Lab:
+        lab = self._class(workers=len(WORKERS), **self._setup)
+        for entry in self._images:
+            # An image that was loaded onto a node that this cluster lacks leaves its Pods unready, which is noticed.
+            with suppress(K8sLabError, KeyError):
+                enter(lab.cluster, entry._replace(time=lab.cluster.clock.now))
+        return lab
+
+    def new(self, seed: int) -> Lab:
+        """Return an empty cluster whose random numbers come from a seed."""
+        lab = self._empty.fork()
+        lab.cluster.reseed(seed)
+        return lab
+
+
+class Trial:
+    """A cluster with the manifests of an experiment, and the means to act on it."""
+
+    def __init__(self, lab: Lab, manifests: Manifests, node_labels: dict[str, str] | None = None) -> None:
+        self.lab, self._node_labels = lab, node_labels
+        self.manifests = deepcopy(manifests)
+        #: The lab time in seconds at which the part begins that the question is about.
+        self.since = lab.now
+
+    def start(self, experiment: Experiment, is_packed: bool = False) -> None:
+        """Apply the manifests. With `is_packed`, the Pods go onto one node where they can."""
+        for key, count in experiment.replicas.items():
+            self.manifests[key]["spec"]["replicas"] = count
+        for name in dict.fromkeys(key.namespace for key in self.manifests):
+            if Key("Namespace", "", name) not in self.manifests:
+                self.add_namespace(name)
+        workloads = [key for key in self.manifests if key.kind in LONG_RUNNING and key not in experiment.held]
+        if not experiment.places_pods:
+            self.label_nodes()
+        if experiment.prepare:
+            experiment.prepare(self)
+        cordoned = WORKERS[1:] if is_packed and workloads and not experiment.places_pods else ()
+        self._cordon(cordoned, True)
+        self.since = self.lab.now
+        for key in sorted(self.manifests, key=lambda one: (one.kind not in _FIRST, one.kind in LONG_RUNNING)):
+            if key not in experiment.held:
+                self.apply(key)
+        if cordoned:
+            self.advance(2)
+            self._cordon(cordoned, False)
+        if experiment.waits:
+            self.await_ready(workloads)
+            self.since = self.lab.now
+
+    def measure(self, experiment: Experiment) -> Result:
+        """Run an experiment. Raises Unfair."""
+        revision = self.lab.history.revision
+        result = experiment.run(self)
+        for change in () if experiment.places_pods else self.lab.history.changes(revision):
+            refusal = condition(change.after, "PodScheduled", "False")
+            if refusal and "PersistentVolumeClaim" not in (refusal.message or ""):
+                raise Unfair("a Pod lacks room, and the question does not describe the nodes")
+        return result
+
+    def label_nodes(self) -> None:
+        """Give every worker the labels that the user's manifests select, so that their Pods find room."""
+        for node in WORKERS if self._node_labels else ():
+            self.lab.client.patch("nodes", node, {"metadata": {"labels": self._node_labels}})
+
+    def _cordon(self, nodes: Iterable[str], is_cordoned: bool) -> None:
+        for node in nodes:
+            self.lab.client.patch("nodes", node, {"spec": {"unschedulable": is_cordoned}})
+
+    def add_namespace(self, name: str, labels: dict[str, str] | None = None) -> None:
+        """Create a namespace, unless it exists."""
+        if name and all(one.metadata.name != name for one in self.lab.list("namespaces")):
+            self.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels or {}}})
+            # A Pod needs the namespace's ServiceAccount.
+            self.advance(1)
+
+    def create(self, manifest: Manifest) -> Any:
+        """Create an object."""
+        return self.lab.client.create(manifest)
+
+    def apply(self, key: Key) -> None:
+        """Create one of the manifests."""
+        if key == ("Namespace", "", "default") or (key.kind, key.name) == ("ServiceAccount", "default"):
+            self.lab.client.patch(key.kind, key.name, self.manifests[key], key.namespace or None)
+        elif (key.kind, key.name) != ("StorageClass", "standard"):
+            self.create(self.manifests[key])
+        if key.kind in _FIRST[:2]:
+            self.advance(1)
+
+    def get(self, key: Key) -> Any:
+        """Return an object as the API server stores it."""
+        return self.lab.cluster.reader.get(key.kind, key.name, key.namespace or None)
+
+    def kubectl(self, namespace: str, *words: str) -> str:
+        """Run a kubectl command that must succeed, and return its output."""
+        output = self.lab.kubectl(
+            [*(("-n", namespace) if namespace not in ("", "default") else ()), *words], echo=False
+        )
+        if output.exit_code:
+            raise Unfair(f"kubectl fails: {output.stderr}")
+        return str(output.stdout)
+
+    def advance(self, seconds: float) -> None:
+        """Let lab time pass."""
+        self.lab.cluster.advance(round(seconds * SECOND))
+
+    def wait(self, is_done: Callable[[], object], seconds: float = STARTING) -> bool:
+        """Let lab time pass until a condition is true, and return whether it is."""
+        end, step = self.lab.now + seconds, 4.0
+        while not is_done():
+            if self.lab.now >= end:
+                return False
+            self.advance(step)
+            step = min(step * 1.5, 30)
+        return True
+
+    def await_ready(self, keys: Iterable[Key]) -> None:
+        """Wait until some workloads have all their Pods ready. Raises Unfair if that does not happen."""
+        wanted = list(keys)
+
+        def are_ready() -> bool:
+            graph = workload_graph(self.lab)
+            return all(is_recovered(graph, key) for key in wanted)
+
+        # A container that crashes soon after its start is ready for a moment.
+        if wanted and self.wait(are_ready):
+            self.advance(15)
+        if wanted and not (are_ready() and not any(map(self._restarts, wanted))):
+            if not self.wait(are_ready) or self._keeps_restarting(wanted):
+                raise Unfair("the Pods do not become ready")
+
+    def _restarts(self, key: Key) -> int:
+        return sum(
+            one.restartCount or 0 for pod in self.pods(key) for one in field(pod, "status.containerStatuses", ())
+        )
+
+    def _keeps_restarting(self, keys: list[Key]) -> bool:
+        before = sum(map(self._restarts, keys))
+        self.advance(STARTING)
+        return sum(map(self._restarts, keys)) > before
+
+    def pods(self, key: Key) -> list[Any]:
+        """List a workload's Pods that neither terminate nor have ended, by name."""
+        pods = (one for one in pods_of(workload_graph(self.lab), key) if not one.metadata.deletionTimestamp)
+        return sorted(pods, key=lambda one: str(one.metadata.name))
+
+    def ready(self, key: Key) -> list[Any]:
+        """List a workload's ready Pods."""
+        return [one for one in self.pods(key) if is_ready(one)]
+
+    def course(self, key: Key, before: list[Any], revision: int) -> tuple[tuple[float, int], ...]:
+        """Return the number of a workload's ready Pods since a revision, at which it had the ready Pods `before`."""
+        labels = field(self.get(key), "spec.template.metadata.labels", {}).items()
+        ready = {one.metadata.uid for one in before}
+        points = [(0.0, len(ready))]
+        for change in self.lab.history.changes(revision):
+            pod = change.object
+            if getattr(pod, "kind", "") != "Pod" or not labels <= (pod.metadata.labels or {}).items():
+                continue
+            if change.after is not None and is_ready(pod):
+                ready.add(pod.metadata.uid)
+            else:
+                ready.discard(pod.metadata.uid)
+            if len(ready) != points[-1][1]:
+                points.append((round(change.write.time / SECOND - self.since, 1), len(ready)))
+        return tuple(points)
+
+
+def tool_pod(name: str, namespace: str, labels: dict[str, str] | None = None, **spec: Any) -> Manifest:
+    """Return the manifest of a Pod that only waits."""
+    container = {"name": "tools", "image": TOOLS, "command": ["sleep", "infinity"]}
+    metadata = {"name": name, "namespace": namespace, "labels": labels or {}}
+    body = {"containers": [container], "terminationGracePeriodSeconds": 1} | spec
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": body}
+
+
+def manifests_for(work: Work, experiment: Experiment) -> Manifests:
+    """Return the manifests of an experiment's listing, and those that its workloads need."""
+    return {key: work[key] for key in (*work.needed(experiment.shown), *experiment.shown)}
