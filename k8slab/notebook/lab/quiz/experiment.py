@@ -51,12 +51,19 @@ class Change(NamedTuple):
 class Cause(NamedTuple):
     """A question for the line that causes a result. `change` proves that it does, by giving another result.
 
-    The lines of the changed field are right, and so are those of the fields in `also`.
+    The answer is the line of the changed field, or of `field` if that is given. All lines of that field are right, and
+    so are those of the fields in `also`.
     """
 
     question: str
     change: Change
     also: Sequence[tuple[Key, Path]] = ()
+    field: tuple[Key, Path] | None = None
+
+    @property
+    def place(self) -> tuple[Key, Path]:
+        """The object and the path of the answer."""
+        return self.field or (self.change.key, self.change.path)
 
 
 class Result(NamedTuple):

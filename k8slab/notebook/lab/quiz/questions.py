@@ -13,10 +13,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8slab.base.sim.seed import Streams
 from k8slab.errors import K8sLabError
+from k8slab.explain.analysis.graph import Key as ObjectKey
 from k8slab.explain.analysis.secret_masking import SecretMask
 from k8slab.explain.quiz.model import LIVE_KINDS, Edit, Item, Key, Kind, Prompt, Reply
 from k8slab.explain.quiz.text import prompt_text
-from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair
+from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Path, Result, Unfair
 from k8slab.notebook.lab.quiz.listing import Listing
 from k8slab.notebook.lab.quiz.topics import experiments
 from k8slab.notebook.lab.quiz.trial import Clusters, Trial, manifests_for
@@ -185,18 +186,17 @@ class _Maker:
             "find": experiment.causes,
             "repair": experiment.faults,
         }
-        usable = [one for one in parts[kind] if self._is_editable(kind, experiment, _change_of(one))]
+        usable = [one for one in parts[kind] if self._is_usable(kind, experiment, one)]
         own = self.work.own
-        return [one for one in usable if _change_of(one).key in own] or usable
+        return [one for one in usable if _place(one)[0] in own] or usable
 
-    def _is_editable(self, kind: Kind, experiment: Experiment, change: Change) -> bool:
-        if change.key not in experiment.shown:
+    def _is_usable(self, kind: Kind, experiment: Experiment, part: Change | Cause) -> bool:
+        """Return whether a change has an effect on the listing, or whether the line that is asked for exists."""
+        key, path = _place(part)
+        if key not in experiment.shown:
             return False
-        manifests = {change.key: self.work[change.key]}
-        if kind == "change":
-            return change.applied(manifests) != manifests
-        # The line that is asked for must exist.
-        return Change(change.key, change.path, None).applied(manifests) != manifests
+        change = part if kind == "change" and isinstance(part, Change) else Change(key, path, None)
+        return change.applied({key: self.work[key]}) != {key: self.work[key]}
 
     def _made(self, kind: Kind, experiment: Experiment, part: Change | Cause | None) -> Question:
         manifests = manifests_for(self.work, experiment)
@@ -232,7 +232,7 @@ class _Maker:
         if self._run(experiment, change.applied(manifests)).result.value == result.value:
             raise Unfair("the line does not decide the result")
         self._confirm(experiment, manifests, result)
-        lines = [*listing.lines_of(change.key, change.path)]
+        lines = [*listing.lines_of(*cause.place)]
         for key, path in cause.also:
             lines += listing.lines_of(key, path)
         told = [experiment.told.format(value=result.value)] if experiment.expected is None else []
@@ -287,8 +287,8 @@ class _Maker:
                 raise Unfair("the result depends on chance")
 
 
-def _change_of(part: Change | Cause) -> Change:
-    return part.change if isinstance(part, Cause) else part
+def _place(part: Change | Cause) -> tuple[ObjectKey, Path]:
+    return part.place if isinstance(part, Cause) else (part.key, part.path)
 
 
 def _situation(experiment: Experiment, result: Result, is_changed: bool) -> list[str]:

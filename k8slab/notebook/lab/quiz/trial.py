@@ -18,6 +18,8 @@ from k8slab.explain.analysis.workloads import is_recovered, pods_of
 from k8slab.explain.chaos.forks import workload_graph
 from k8slab.notebook.lab.quiz.experiment import Experiment, Result, Unfair
 from k8slab.notebook.lab.quiz.work import LONG_RUNNING, Manifest, Manifests, Work
+from k8slab.programs.containers.catalog import facts_of
+from k8slab.programs.containers.placeholders import is_placeholder_image, known_image
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
@@ -64,6 +66,10 @@ class Trial:
         self.manifests = deepcopy(manifests)
         #: The lab time in seconds at which the part begins that the question is about.
         self.since = lab.now
+        #: The revision before the manifests were applied.
+        self.revision = lab.history.revision
+        #: What the cases of an experiment share, such as the Pod in which they look.
+        self.subject: Any = None
 
     def start(self, experiment: Experiment, is_packed: bool = False) -> None:
         """Apply the manifests. With `is_packed`, the Pods go onto one node where they can."""
@@ -180,6 +186,13 @@ class Trial:
         before = sum(map(self._restarts, keys))
         self.advance(STARTING)
         return sum(map(self._restarts, keys)) > before
+
+    def require_known_programs(self, key: Key) -> None:
+        """Raise Unfair unless a workload runs its own script or the simulated program of a public image."""
+        for container in self.pods(key)[0].spec.containers:
+            image = known_image(self.lab.cluster.images, container.image)
+            if image is None or is_placeholder_image(image) or not (container.command or facts_of(container.image)):
+                raise Unfair("the manifest does not show what the program does")
 
     def pods(self, key: Key) -> list[Any]:
         """List a workload's Pods that neither terminate nor have ended, by name."""

@@ -7,8 +7,24 @@ from random import Random
 
 from k8slab.explain.analysis.graph import Key
 from k8slab.notebook.lab.quiz.experiment import Experiment
-from k8slab.notebook.lab.quiz.topics import rollouts, services, startup
-from k8slab.notebook.lab.quiz.work import SCALABLE, Work
+from k8slab.notebook.lab.quiz.topics import (
+    admission,
+    autoscaling,
+    configuration,
+    disruptions,
+    jobs,
+    network_policies,
+    permissions,
+    probes,
+    resource_limits,
+    rollouts,
+    routes,
+    scheduling,
+    services,
+    startup,
+    storage,
+)
+from k8slab.notebook.lab.quiz.work import LONG_RUNNING, SCALABLE, Work
 
 Topic = Callable[[Work, Key, Random], Iterator[Experiment]]
 #: At most this many of the user's objects are drawn for one question.
@@ -21,6 +37,25 @@ TOPICS: tuple[tuple[tuple[str, ...], Topic], ...] = (
     (SCALABLE, startup.of_dependencies),
     (("Service",), services.of_endpoints),
     (("Service",), services.of_connections),
+    (("Ingress", "HTTPRoute"), routes.of_routes),
+    (SCALABLE, configuration.of_settings),
+    (LONG_RUNNING, probes.of_probes),
+    (LONG_RUNNING, scheduling.of_placement),
+    (LONG_RUNNING, storage.of_files),
+    (("StatefulSet",), storage.of_claim_templates),
+    (("StorageClass",), storage.of_storage_class),
+    (("PersistentVolume",), storage.of_volume),
+    (("PodDisruptionBudget",), disruptions.of_budget),
+    (("HorizontalPodAutoscaler",), autoscaling.of_autoscaler),
+    (("Job",), jobs.of_job),
+    (("CronJob",), jobs.of_cron_job),
+    (("RoleBinding", "ClusterRoleBinding"), permissions.of_binding),
+    (("NetworkPolicy",), network_policies.of_policy),
+    (("ResourceQuota",), resource_limits.of_quota),
+    (("LimitRange",), resource_limits.of_limit_range),
+    (("Namespace",), admission.of_pod_security),
+    (("ValidatingAdmissionPolicyBinding",), admission.of_policy_binding),
+    (("CustomResourceDefinition",), admission.of_definition),
 )
 
 

@@ -13,8 +13,6 @@ from k8slab.explain.analysis.graph import POD_SPECS, Key
 from k8slab.notebook.lab.quiz.experiment import Change, Experiment, Result, Unfair, at, scaled
 from k8slab.notebook.lab.quiz.trial import Trial
 from k8slab.notebook.lab.quiz.work import SCALABLE, Work
-from k8slab.programs.containers.catalog import facts_of
-from k8slab.programs.containers.placeholders import is_placeholder_image, known_image
 
 #: The fields of a Pod spec that name something, so that a typo in them keeps the Pod from starting.
 _NAMES = (
@@ -100,10 +98,7 @@ def of_dependencies(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
 
 def _ready_without(key: Key, other: Key, trial: Trial) -> Result:
     before, revision = trial.ready(key), trial.lab.history.revision
-    for container in before[0].spec.containers:
-        image = known_image(trial.lab.cluster.images, container.image)
-        if image is None or is_placeholder_image(image) or (not container.command and not facts_of(container.image)):
-            raise Unfair("the manifest does not show what the program does without its dependency")
+    trial.require_known_programs(key)
     trial.kubectl(other.namespace, "scale", f"{other.kind.lower()}/{other.name}", "--replicas=0")
     trial.advance(300)
     ready = trial.ready(key)

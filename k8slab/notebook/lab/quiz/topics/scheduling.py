@@ -1,0 +1,179 @@
+"""Experiments with the scheduler: how many of a workload's Pods find a node, on nodes that the question describes."""
+
+# i18n: results
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from copy import deepcopy
+from functools import partial
+from random import Random
+from typing import NamedTuple
+
+from k8slab.explain.analysis.fields import condition_of, field, matches
+from k8slab.explain.analysis.graph import POD_SPECS, Key
+from k8slab.kube.api import quantity
+from k8slab.kube.api.resources import pod_requests
+from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair, at, pairs
+from k8slab.notebook.lab.quiz.trial import WORKERS, Trial, tool_pod
+from k8slab.notebook.lab.quiz.work import NODE_TERMS, SCALABLE, Manifest, Work
+
+_APART = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution"
+_HOST = "kubernetes.io/hostname"
+
+
+class _Node(NamedTuple):
+    """A worker. `free` is the CPU that other Pods have not requested, in millicores, or None for all of it."""
+
+    name: str
+    labels: dict[str, str]
+    taint: Manifest | None
+    free: int | None
+
+    def sentences(self) -> Iterator[str]:
+        """Describe the node."""
+        if self.labels:
+            yield f"`{self.name}` has the labels `{pairs(self.labels)}`."
+        if self.taint:
+            value = f"={self.taint['value']}" if self.taint["value"] else ""
+            yield f"`{self.name}` has the taint `{self.taint['key']}{value}:{self.taint['effect']}`."
+        if self.free is not None:
+            yield f"On `{self.name}`, other Pods have requested all of the CPU except `{self.free}m`."
+
+
+def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
+    """Schedule a workload on nodes with labels, taints and free CPU that its own rules are about."""
+    spec, prefix = work.pod_spec(key), POD_SPECS[key.kind]
+    requests = [(path, one) for path, one in matches(spec, "containers[].resources.requests.cpu", f"{prefix}.")]
+    requests = requests or list(matches(spec, "containers[].resources.limits.cpu", f"{prefix}."))
+    cpu = sum(quantity.milli(one) for _path, one in requests)
+    rules = ("nodeSelector", "tolerations", NODE_TERMS, _APART, "topologySpreadConstraints")
+    has_rules = any(field(spec, one) for one in rules) or any(matches(spec, "containers[].ports[].hostPort"))
+    has_claims = any(matches(spec, "volumes[].persistentVolumeClaim")) or field(work[key], "spec.volumeClaimTemplates")
+    if has_claims or spec.get("nodeName") or spec.get("schedulerName") or cpu > 2000:
+        return
+    if not (cpu or has_rules or key.kind == "DaemonSet"):
+        return
+    nodes = _nodes(work, key, rng, cpu if key.kind != "DaemonSet" else 0)
+    sentences = ["The cluster has three workers, and no Pod may use its control plane node."]
+    for node in nodes:
+        sentences += node.sentences()
+    count = 1 if key.kind == "DaemonSet" else rng.randint(6, 12)
+    if key.kind == "Pod":
+        sentences.append(f"You create {count} such Pods, with different names.")
+
+    # Each entry has a change that lets more or fewer Pods in, and the question for its line.
+    changes, causes = [], []
+    for path, value in requests:
+        changes += [Change(key, at(path), f"{quantity.milli(value) * factor // 2}m") for factor in (1, 3, 4)]
+    for name in ("nodeSelector", "tolerations", NODE_TERMS.rpartition(".")[0], _APART):
+        if field(spec, name):
+            changes.append(Change(key, at(f"{prefix}.{name}"), None))
+    for path, _one in matches(spec, "topologySpreadConstraints[]", f"{prefix}."):
+        changes += [Change(key, at(f"{path}.maxSkew"), value) for value in (1, 2, 3)]
+        changes.append(Change(key, at(f"{path}.whenUnsatisfiable"), "ScheduleAnyway"))
+    for path, _one in matches(spec, f"{_APART}[]", f"{prefix}."):
+        changes.append(Change(key, at(f"{path}.topologyKey"), _HOST))
+    for path, one in matches(spec, "tolerations[]", f"{prefix}."):
+        changes.append(
+            Change(key, at(f"{path}.effect"), "NoExecute" if one.get("effect") != "NoExecute" else "NoSchedule")
+        )
+    limiting = [(key, at(f"{prefix}.{name}")) for name in ("nodeSelector", "affinity", "topologySpreadConstraints")]
+    limiting += [
+        (key, at(path)) for path, _one in (*requests, *matches(spec, "containers[].ports[].hostPort", f"{prefix}."))
+    ]
+    for _key, path in limiting if key.kind != "DaemonSet" else ():
+        loosened = Change(key, path, "1m" if path[-1] == "cpu" else None)
+        causes.append(
+            Cause(
+                "Apart from the number of replicas, name a line that keeps the other Pods `Pending`.",
+                loosened,
+                limiting,
+            )
+        )
+    yield Experiment(
+        "Scheduling",
+        [key],
+        sentences,
+        "How many of the Pods get a node?" if key.kind != "DaemonSet" else "How many Pods does the DaemonSet run?",
+        "The number of Pods that get a node is {value}.",
+        partial(_placed, key, count),
+        most=count if key.kind != "DaemonSet" else len(WORKERS),
+        replicas={key: count} if key.kind in SCALABLE else {},
+        prepare=partial(_prepare, nodes),
+        changes=changes,
+        causes=causes,
+        obvious=[0, count] if key.kind != "DaemonSet" else [0, len(WORKERS)],
+        waits=False,
+        places_pods=True,
+    )
+
+
+def _nodes(work: Work, key: Key, rng: Random, cpu: int) -> list[_Node]:
+    """Draw the workers. The first one suits the workload."""
+    spec, wanted = work.pod_spec(key), work.node_labels(key)
+    domains = [
+        name
+        for pattern in (f"{_APART}[]", "topologySpreadConstraints[]")
+        for _path, name in matches(spec, f"{pattern}.topologyKey")
+    ]
+    tolerated = [one for one in spec.get("tolerations") or () if one.get("key") and "kubernetes.io/" not in one["key"]]
+    taints = [
+        {"key": one["key"], "value": one.get("value", ""), "effect": one.get("effect") or "NoSchedule"}
+        for one in tolerated
+    ]
+    foreign = {"key": "maintenance", "value": "true", "effect": "NoSchedule"}
+    nodes = []
+    for index, name in enumerate(rng.sample(WORKERS, len(WORKERS))):
+        labels = {label: value if not index or rng.random() < 0.5 else "other" for label, value in wanted.items()}
+        labels |= {label: rng.choice(("a", "b")) for label in domains if label != _HOST and label not in labels}
+        taint = rng.choice([None, *taints, *taints, *([foreign] if index and (taints or not cpu) else [])])
+        # Without a request, only a limit on each node's room makes a wrong guess differ from the answer.
+        free = cpu * rng.randint(0 if index else 1, 3) + cpu * rng.randint(2, 8) // 10 if cpu else None
+        nodes.append(_Node(name, labels, taint, free))
+    return sorted(nodes, key=lambda one: one.name)
+
+
+def _prepare(nodes: list[_Node], trial: Trial) -> None:
+    client = trial.lab.client
+    client.patch("nodes", "control-plane-1", {"spec": {"taints": [{"key": "reserved", "effect": "NoSchedule"}]}})
+    for node in nodes:
+        if node.free is not None:
+            pods = trial.lab.list("pods", "kube-system", fields=f"spec.nodeName={node.name}")
+            used = sum(quantity.milli(pod_requests(one).get("cpu", 0)) for one in pods)
+            rest = quantity.milli(client.get("nodes", node.name).status.allocatable["cpu"]) - used - node.free
+            # The priority keeps the user's Pods from preempting it.
+            pod = tool_pod(
+                f"others-{node.name}",
+                "kube-system",
+                nodeName=node.name,
+                priorityClassName="system-node-critical",
+                tolerations=[{"operator": "Exists"}],
+            )
+            pod["spec"]["containers"][0]["resources"] = {"requests": {"cpu": f"{rest}m"}}
+            trial.create(pod)
+        taints = [node.taint] if node.taint else []
+        client.patch("nodes", node.name, {"metadata": {"labels": node.labels}, "spec": {"taints": taints}})
+    trial.advance(5)
+
+
+def _placed(key: Key, count: int, trial: Trial) -> Result:
+    keys = [key]
+    for number in range(2, count + 1) if key.kind == "Pod" else ():
+        pod = deepcopy(trial.manifests[key])
+        pod["metadata"]["name"] = f"{key.name}-{number}"
+        keys.append(key._replace(name=trial.create(pod).metadata.name))
+    trial.advance(30 if key.kind != "StatefulSet" else 300)
+    pods = [pod for one in keys for pod in trial.pods(one)]
+    placed = [pod.spec.nodeName for pod in pods if pod.spec.nodeName]
+    refusals = [condition_of(pod, "PodScheduled", "message") for pod in pods if not pod.spec.nodeName]
+    if any(name not in WORKERS for name in placed) or any("Insufficient memory" in one for one in refusals):
+        raise Unfair("the question describes neither the control plane node nor the memory")
+    if key.kind != "DaemonSet" and not refusals and len(placed) != count:
+        raise Unfair("some Pods were not created")
+    reasons = [f"The number of Pods on `{name}` is {placed.count(name)}." for name in WORKERS]
+    if key.kind == "DaemonSet":
+        reasons.append("A DaemonSet has one Pod on each node whose labels it selects and whose taints it tolerates.")
+    elif refusals:
+        reasons.append(f"For the next Pod, the scheduler reports `{refusals[0].partition('. ')[0]}`.")
+    return Result(len(placed), tuple(reasons))
