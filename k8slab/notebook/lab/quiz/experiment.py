@@ -96,6 +96,7 @@ class Experiment:
         run: does what the sentences say. It raises `Unfair` if something happens that they do not mention.
         replicas: the numbers to which workloads are scaled beforehand.
         prepare: changes the new cluster or the trial's manifests, before those are applied.
+        addon: the name of an add-on that the cluster needs, or "".
         held: the objects that `run` applies itself.
         faults: the changes that a learner can find with kubectl and undo.
         obvious: the results that anybody would guess, which nobody is asked to predict.
@@ -115,6 +116,7 @@ class Experiment:
     most: int = 0
     replicas: Mapping[Key, int] = field(default_factory=dict)
     prepare: Callable[[Trial], object] | None = None
+    addon: str = ""
     held: Sequence[Key] = ()
     changes: Sequence[Change] = ()
     causes: Sequence[Cause] = ()
@@ -167,7 +169,7 @@ def scaled(work: Work, key: Key, rng: Random, least: int = 3) -> tuple[int, dict
     if key.kind not in SCALABLE:
         return 1, {}
     own = work[key].get("spec", {}).get("replicas", 1)
-    count = own if least <= own <= 10 and rng.random() < 0.3 else rng.randint(least, 8)
+    count = own if least <= own <= 10 and rng.random() < 0.3 else rng.randint(least, 7)
     return count, {} if count == own else {key: count}
 
 

@@ -8,9 +8,11 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import islice
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.sim.gc_tuning import seldom
 from k8slab.base.sim.seed import Streams
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.graph import Key as ObjectKey
@@ -128,6 +130,7 @@ class _Maker:
     idea: str
     asked: set[str]
     _ideas: Counter[str] = field(default_factory=Counter)
+    _tries: Counter[tuple[Kind, str, str]] = field(default_factory=Counter)
     _answers: set[tuple[str, Kind, Reply]] = field(default_factory=set)
 
     def questions(self, count: int, kinds: Sequence[Kind]) -> Iterator[Question]:
@@ -147,12 +150,9 @@ class _Maker:
                 return
 
     def _question(self, kind: Kind) -> Question | None:
-        attempts = 0
-        for experiment, part in self._candidates(kind):
-            if attempts == _ATTEMPTS:
-                break
-            attempts += 1
-            with suppress(Unfair, K8sLabError):
+        for experiment, part in islice(self._candidates(kind), _ATTEMPTS):
+            self._tries[kind, experiment.idea, experiment.told] += 1
+            with suppress(Unfair, K8sLabError), seldom():
                 question = self._made(kind, experiment, part)
                 # The same line or number again could be answered from memory.
                 answer = experiment.question or experiment.idea, kind, question.answer
@@ -166,16 +166,13 @@ class _Maker:
         for _round in range(_ATTEMPTS):
             found = [one for one in experiments(self.work, self.rng) if self.idea in ("", one.idea)]
             self.rng.shuffle(found)
-            seen: Counter[str] = Counter()
-            ranked = []
+            # An experiment that was tried in vain waits until the others have had their turn.
+            found.sort(key=lambda one: self._ideas[one.idea] + self._tries[kind, one.idea, one.told])
             for one in found:
-                if (parts := self._parts(kind, one)) and len(
-                    Listing(self.work.manifests, one.shown).lines
-                ) <= MAX_LINES:
-                    seen[one.idea] += 1
-                    ranked.append(((self._ideas[one.idea] + seen[one.idea], one.form == "choice"), one, parts))
-            for _rank, one, parts in sorted(ranked, key=lambda each: each[0]):
-                yield one, self.rng.choice(parts)
+                parts = self._parts(kind, one)
+                if parts and len(Listing(self.work.manifests, one.shown).lines) <= MAX_LINES:
+                    yield one, self.rng.choice(parts)
+                    break
 
     def _parts(self, kind: Kind, experiment: Experiment) -> Sequence[Change | Cause | None]:
         """List the changes or causes that a kind of question can use. Those in the user's own objects are preferred."""
@@ -269,20 +266,23 @@ class _Maker:
         )
         return Question(item, broken.lab, since, experiment, manifests, result)
 
-    def _started(self, experiment: Experiment, manifests: Manifests, is_packed: bool = False) -> Trial:
+    def _started(self, experiment: Experiment, manifests: Manifests, number: int = 0) -> Trial:
         labels = {name: value for key in manifests for name, value in self.work.node_labels(key).items()}
-        trial = Trial(self.clusters.new(self.rng.getrandbits(32)), manifests, labels)
-        trial.start(experiment, is_packed)
+        trial = Trial(self.clusters.new(self.rng.getrandbits(32), experiment.addon), manifests, labels)
+        if number:
+            # Only the first run is shown, so the others need no charts.
+            trial.lab.cluster.usage.stop()
+        trial.start(experiment, is_packed=number == 1)
         return trial
 
-    def _run(self, experiment: Experiment, manifests: Manifests, is_packed: bool = False) -> Run:
-        trial = self._started(experiment, manifests, is_packed)
+    def _run(self, experiment: Experiment, manifests: Manifests, number: int = 0) -> Run:
+        trial = self._started(experiment, manifests, number)
         return Run(trial, trial.measure(experiment))
 
     def _confirm(self, experiment: Experiment, manifests: Manifests, result: Result) -> None:
         """Raise Unfair unless other seeds and another placement give the same result."""
         for number in range(1, RUNS):
-            other = self._run(experiment, manifests, is_packed=number == 1).result
+            other = self._run(experiment, manifests, number).result
             if (other.value, other.facts) != (result.value, result.facts):
                 raise Unfair("the result depends on chance")
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from copy import deepcopy
-from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from k8slab.base.sim.clock import SECOND
@@ -38,23 +38,27 @@ class Clusters:
 
     def __init__(self, lab: Lab) -> None:
         self._class = type(lab)
+        self._empty: dict[str, Lab] = {}
         setup = lab.cluster.setup
         self._setup = {name: setup[name] for name in ("kubernetes", "images") if name in setup}
         self._images = [one for one in lab.cluster.journal.entries if one.kind == "image"]
 
-    @cached_property
-    def _empty(self) -> Lab:
+    def new(self, seed: int, addon: str = "") -> Lab:
+        """Return a cluster without the user's objects, whose random numbers come from a seed."""
+        if addon not in self._empty:
+            self._empty[addon] = self._built(addon)
+        lab = self._empty[addon].fork()
+        lab.cluster.reseed(seed)
+        return lab
+
+    def _built(self, addon: str) -> Lab:
         lab = self._class(workers=len(WORKERS), **self._setup)
         for entry in self._images:
             # An image that was loaded onto a node that this cluster lacks leaves its Pods unready, which is noticed.
             with suppress(K8sLabError, KeyError):
                 enter(lab.cluster, entry._replace(time=lab.cluster.clock.now))
-        return lab
-
-    def new(self, seed: int) -> Lab:
-        """Return an empty cluster whose random numbers come from a seed."""
-        lab = self._empty.fork()
-        lab.cluster.reseed(seed)
+        if addon:
+            lab.install(addon, echo=False)
         return lab
 
 
@@ -139,11 +143,13 @@ class Trial:
         """Return an object as the API server stores it."""
         return self.lab.cluster.reader.get(key.kind, key.name, key.namespace or None)
 
+    def attempt(self, *words: str) -> Any:
+        """Run a kubectl command. Its words come from manifests, so it must not reach real files."""
+        return self.lab._kubectl_without_files(shlex.join(words))
+
     def kubectl(self, namespace: str, *words: str) -> str:
         """Run a kubectl command that must succeed, and return its output."""
-        output = self.lab.kubectl(
-            [*(("-n", namespace) if namespace not in ("", "default") else ()), *words], echo=False
-        )
+        output = self.attempt(*(("-n", namespace) if namespace not in ("", "default") else ()), *words)
         if output.exit_code:
             raise Unfair(f"kubectl fails: {output.stderr}")
         return str(output.stdout)
@@ -170,12 +176,13 @@ class Trial:
             graph = workload_graph(self.lab)
             return all(is_recovered(graph, key) for key in wanted)
 
+        if not self.wait(are_ready):
+            raise Unfair("the Pods do not become ready")
         # A container that crashes soon after its start is ready for a moment.
-        if wanted and self.wait(are_ready):
-            self.advance(15)
-        if wanted and not (are_ready() and not any(map(self._restarts, wanted))):
-            if not self.wait(are_ready) or self._keeps_restarting(wanted):
-                raise Unfair("the Pods do not become ready")
+        self.advance(15 if wanted else 0)
+        is_steady = are_ready() and not any(map(self._restarts, wanted))
+        if not is_steady and (self._keeps_restarting(wanted) or not are_ready()):
+            raise Unfair("the Pods do not stay ready")
 
     def _restarts(self, key: Key) -> int:
         return sum(

@@ -14,6 +14,8 @@ from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key, named_by
 from k8slab.explain.hints.manifest import objects_in
 from k8slab.kube.api import codec
+from k8slab.kube.rules.defaults import set_defaults
+from k8slab.kube.rules.validation import validate_create
 from k8slab.notebook.lab.desired_state import Start, declared_on
 
 if TYPE_CHECKING:
@@ -47,15 +49,9 @@ class Work:
         for one in declared_on(lab, [], Start()):
             self._add(Key(*one.key), one.body, one.position >= start)
         for body in objects_in(manifest):
-            kind, name = str(body.get("kind")), field(body, "metadata.name")
-            namespace = str(field(body, "metadata.namespace", lab.namespace))
             with suppress(K8sLabError):
-                if not lab.client.scheme.by_kind(str(body.get("apiVersion")), kind).namespaced:
-                    namespace = ""
-                # The topics rely on the types of the fields.
-                codec.from_dict(body, strict=False, scheme=lab.client.scheme)
-                if isinstance(name, str):
-                    self._add(Key(kind, namespace, name), body, True)
+                key = _valid_key(lab, body)
+                self._add(key, body, True)
 
     def _add(self, key: Key, body: Manifest, is_own: bool) -> None:
         subjects = (namespace for _path, namespace in matches(body, "subjects[].namespace"))
@@ -148,6 +144,22 @@ class Work:
             if service.name in words:
                 found += [service, *self.selected(key.namespace, field(self[service], "spec.selector", {}))]
         return found
+
+
+def _valid_key(lab: Lab, body: Manifest) -> Key:
+    """Return the key of a manifest. Raises K8sLabError if it is invalid, because the topics rely on its fields."""
+    obj = codec.from_dict(body, strict=False, scheme=lab.client.scheme, unstructured=True)
+    is_namespaced = lab.client.scheme.by_kind(obj.apiVersion, obj.kind).namespaced
+    key = Key(
+        obj.kind, field(obj, "metadata.namespace", lab.namespace) * is_namespaced, field(obj, "metadata.name", "")
+    )
+    named = body | {"metadata": field(body, "metadata", {}) | {"namespace": key.namespace or None}}
+    obj = set_defaults(codec.from_dict(named, strict=False, scheme=lab.client.scheme, unstructured=True))
+    # The API server gives a Job its selector before it validates the Job.
+    errors = [one for one in validate_create(obj, is_namespaced) if obj.kind != "Job" or "selector" not in str(one)]
+    if errors or not key.name:
+        raise K8sLabError(f"{key} is invalid")
+    return key
 
 
 def _without_fillers(value: Any) -> Any:

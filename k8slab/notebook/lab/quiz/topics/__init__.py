@@ -14,6 +14,7 @@ from k8slab.notebook.lab.quiz.topics import (
     disruptions,
     jobs,
     network_policies,
+    ownership,
     permissions,
     probes,
     resource_limits,
@@ -32,6 +33,7 @@ _MAX_OBJECTS = 8
 
 TOPICS: tuple[tuple[tuple[str, ...], Topic], ...] = (
     (("Deployment",), rollouts.of_deployment),
+    (("Deployment", "ReplicaSet"), ownership.of_labels),
     (("StatefulSet",), rollouts.of_stateful_set),
     ((*SCALABLE, "DaemonSet"), startup.of_faults),
     (SCALABLE, startup.of_dependencies),

@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 from k8slab.explain.analysis.behaviour.stored_data import processes
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key
-from k8slab.kube.api.request import MERGE_PATCH
 from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Path, Result, Unfair, at, scaled
 from k8slab.notebook.lab.quiz.trial import Trial
 from k8slab.notebook.lab.quiz.work import Manifest, Work
@@ -65,7 +64,9 @@ def of_settings(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     else:
         question = f"Five minutes later, in how many Pods does the variable `{use.place}` have the new value?"
     yield common(
-        [f"You change the key `{use.entry}` of `{source}`, and then delete {deleted} of the Pods."],
+        [
+            f"You change the key `{use.entry}` of the {use.source.kind} `{source}`, and then delete {deleted} of the Pods."
+        ],
         question,
         "Five minutes later, the number of Pods with the new value is {value}.",
         partial(_after_change, key, use, deleted),
@@ -148,7 +149,7 @@ def _after_change(key: Key, use: _Use, deleted: int, trial: Trial) -> Result:
         raise Unfair("the container does not get the key")
     # A line break keeps most files valid, and a digit most variables.
     patch = {"stringData" if use.source.kind == "Secret" else "data": {use.entry: old + ("\n" if use.mount else "1")}}
-    trial.lab.client.patch(use.source.kind, use.source.name, patch, key.namespace, content_type=MERGE_PATCH)
+    trial.lab.client.patch(use.source.kind, use.source.name, patch, key.namespace)
     trial.advance(2)
     _delete_pods(trial, key, deleted)
     pods = trial.ready(key)

@@ -176,8 +176,8 @@ def _watch(key: Key, start: int, minutes: int, trial: Trial) -> tuple[list[Any],
     time = datetime.fromtimestamp((clock.epoch + clock.now) // SECOND, UTC)
     trial.since = trial.lab.now
     trial.apply(key)
-    for _step in range(_MAX_JOBS):
-        trial.advance(minutes * _MINUTE / _MAX_JOBS)
+    for _step in range(4):
+        trial.advance(minutes * _MINUTE / 4)
         if len(jobs := _created(trial, "Job")) > _MAX_JOBS:
             raise Unfair("there are too many Jobs to count")
     if field(trial.get(key), "spec.schedule").split()[4:] not in ([], ["*"]):

@@ -161,7 +161,7 @@ def _requests(rules: list[Any], home: str, rng: Random) -> tuple[list[_Request],
 def _case(identity: list[str], request: _Request) -> Case:
     def test(trial: Trial) -> tuple[bool, str]:
         trial.add_namespace(request.namespace)
-        answer = str(trial.lab.kubectl(["auth", "can-i", *request.words(), *identity], echo=False).stdout)
+        answer = str(trial.attempt("auth", "can-i", *request.words(), *identity).stdout)
         if answer.startswith("yes"):
             return True, "It is allowed: a rule has this verb and this resource, and its binding applies here."
         if not answer.startswith("no"):
@@ -188,5 +188,5 @@ def _refusal(identity: list[str], request: _Request, lab: Lab) -> Any:
     commands = {"list": ["get", resource], "delete": ["delete", resource, name], "get": ["get", resource, name]}
     if request.verb not in commands or "/" in request.resource:
         return lab.walkthrough(since=0)
-    lab.kubectl([*commands[request.verb], "-n", request.namespace or "default", *identity], echo=False)
+    Trial(lab, {}).attempt(*commands[request.verb], "-n", request.namespace or "default", *identity)
     return lab.why()

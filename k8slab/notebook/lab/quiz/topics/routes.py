@@ -11,7 +11,7 @@ from random import Random
 from k8slab.explain.analysis.behaviour import requests
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import Key
-from k8slab.explain.analysis.ingress_rules import Rule, rules_of
+from k8slab.explain.analysis.ingress_rules import rules_of
 from k8slab.kube.api import codec
 from k8slab.notebook.lab.quiz.experiment import (
     Case,
@@ -36,7 +36,7 @@ _OTHER_HOST, _PORT = "other.example.org", 8080
 
 def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     """Request paths at and near those of the rules, and count the requests that reach one Service."""
-    manifest, rules = work[key], rules_of(codec.from_dict(work[key], strict=False, unstructured=True))
+    manifest, rules = work[key], [*rules_of(codec.from_dict(work[key], strict=False, unstructured=True))]
     is_special = any(matches(manifest, "spec.rules[].filters")) or any(matches(manifest, "spec.rules[].backendRefs[1]"))
     # Annotations and the type `ImplementationSpecific` mean something else to each controller.
     if is_special or field(manifest, "metadata.annotations") or field(manifest, "spec.defaultBackend") or not rules:
@@ -71,7 +71,7 @@ def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         path, kind = (at(f"{matching[0]}.{name}") if matching else at("spec.none") for name in ("value", "type"))
     prefix = "Prefix" if key.kind == "Ingress" else "PathPrefix"
     changes = [Change(key, kind, "Exact" if rule.type != "Exact" else prefix), Change(key, path, f"{rule.prefix}/a")]
-    common = partial(Experiment, IDEA, [key], told="", prepare=partial(_prepare, key, rules))
+    common = partial(Experiment, IDEA, [key], told="", prepare=partial(_prepare, key), addon="traefik")
     intro = "A controller serves it over HTTP, and its Services have ready Pods. A client requests this:"
     question = f"How many of the requests reach the Service `{service}`?"
     yield common(
@@ -86,12 +86,11 @@ def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     yield common([intro, *numbered(one)], "", run=partial(_routed, one), causes=[cause], expected=1)
 
 
-def _prepare(key: Key, rules: list[Rule], trial: Trial) -> None:
-    """Install a controller, and put a Pod that answers with the Service's name behind each Service."""
+def _prepare(key: Key, trial: Trial) -> None:
+    """Give the routes to the lab's controller, and put a Pod that answers with its name behind each Service."""
     manifest = trial.manifests[key]
     trial.manifests = {key: manifest}
     trial.add_namespace(key.namespace)
-    trial.lab.install("traefik", echo=False)
     manifest["spec"].pop("tls", None)
     if key.kind == "Ingress":
         manifest["spec"]["ingressClassName"] = "traefik"

@@ -255,7 +255,7 @@ def _outcome(key: Key, workload: Key, address: str, trial: Trial) -> Result:
 
 def _case(key: Key, source: str, host: str, port: int) -> Case:
     def test(trial: Trial) -> tuple[bool, str]:
-        is_known = host.startswith(f"{key.name}.{key.namespace}") or (host, source) == (key.name, key.namespace)
+        is_known = f"{host}.".startswith(f"{key.name}.{key.namespace}.") or (host, source) == (key.name, key.namespace)
         has_port = any(one.port == port for one in trial.get(key).spec.ports)
         if _connect(trial, source, f"{host}:{port}").arrived != (is_known and has_port):
             raise Unfair("something other than the name and the port has decided")

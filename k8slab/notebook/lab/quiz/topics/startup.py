@@ -49,7 +49,7 @@ def of_faults(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     # A wrong image is the easiest fault to find, so it is only one among the others.
     if not faults or rng.random() < 0.3:
         for path, image in matches(spec, "containers[].image", prefix):
-            faults.append(Change(key, at(path), f"{image}-rc" if ":" in image else f"{image}:lastest"))
+            faults.append(Change(key, at(path), _misspelled(image)))
     told = "After three minutes, the number of ready Pods is {value}."
     run = partial(_ready_after_start, key)
     yield Experiment(
@@ -64,6 +64,12 @@ def of_faults(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         places_pods=True,
         prepare=Trial.label_nodes,
     )
+
+
+def _misspelled(image: str) -> str:
+    """Swap the second and the third letter of an image's name."""
+    start = image.rfind("/") + 2
+    return image[:start] + image[start : start + 2][::-1] + image[start + 2 :]
 
 
 def _ready_after_start(key: Key, trial: Trial) -> Result:
