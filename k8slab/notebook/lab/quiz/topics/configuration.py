@@ -65,7 +65,8 @@ def of_settings(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         question = f"Five minutes later, in how many Pods does the variable `{use.place}` have the new value?"
     yield common(
         [
-            f"You change the key `{use.entry}` of the {use.source.kind} `{source}`, and then delete {deleted} of the Pods."
+            f"You change the key `{use.entry}` of the {use.source.kind} `{source}`.",
+            f"Then you delete {deleted} of the Pods.",
         ],
         question,
         "Five minutes later, the number of Pods with the new value is {value}.",
@@ -78,7 +79,7 @@ def of_settings(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     naming = (*use.reference, "secretName" if use.mount and use.source.kind == "Secret" else "name")
     others = [(key, one.reference) for one in uses if one.source == use.source]
     yield common(
-        [f"You delete the {use.source.kind} `{source}`, and then {deleted} of the Pods."],
+        [f"You delete the {use.source.kind} `{source}`.", f"Then you delete {deleted} of the Pods."],
         "Five minutes later, how many Pods are ready?",
         "Five minutes later, the number of ready Pods is {value}.",
         partial(_after_deletion, key, use, deleted),
@@ -163,9 +164,7 @@ def _after_change(key: Key, use: _Use, deleted: int, trial: Trial) -> Result:
             count, ("A container gets its variables when it starts, so only the new Pods have the new value.",)
         )
     if is_fixed:
-        return Result(
-            count, ("A file that is mounted with `subPath` is never updated, so only the new Pods have the new value.",)
-        )
+        return Result(count, ("A file with a `subPath` is never updated, so only the new Pods have the new value.",))
     return Result(count, ("The kubelet updates the files of a mounted volume in running Pods too.",))
 
 

@@ -33,7 +33,7 @@ def _run_script(key: Key, script: str, trial: Trial) -> None:
 
 
 def _created(trial: Trial, kind: str) -> list[Any]:
-    """List the objects of a kind that controllers have created outside the system's namespace, even if they are gone."""
+    """List the objects of a kind that controllers have created, even if they are gone."""
     found = (one.after for one in trial.lab.history.changes(trial.revision) if one.before is None)
     return [one for one in found if getattr(one, "kind", "") == kind and one.metadata.ownerReferences]
 

@@ -76,8 +76,9 @@ def _reaction(key: Key, kind: str, trial: Trial) -> Result:
             if not longest - period <= change.write.time / SECOND - trial.since <= longest + _REPORTING:
                 break
             reasons = (
-                f"The kubelet probes every {period} seconds, and reacts when failure number {threshold} in a row is reached.",
-                f"So it takes {threshold} × {period} seconds. `initialDelaySeconds` counts only after the container's start.",
+                f"The probe's `periodSeconds` is {period}, and its `failureThreshold` is {threshold}.",
+                f"So the kubelet reacts after {threshold} × {period} seconds.",
+                "`initialDelaySeconds` counts only after the container's start.",
             )
             return Result(longest, reasons, span=(longest - max(period // 2, 1), longest + _REPORTING))
     raise Unfair("something other than the probe has decided")

@@ -12,7 +12,7 @@ from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import Key
 from k8slab.kube.api import quantity
-from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair, at
+from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair, at, pairs
 from k8slab.notebook.lab.quiz.trial import Trial, tool_pod
 from k8slab.notebook.lab.quiz.work import Manifest, Work
 
@@ -68,13 +68,13 @@ def of_quota(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         ]
         changes += [Change(key, path, size) for size in sizes]
         causes.append(Cause("Which line refuses the next one?", Change(key, path, None)))
-    requests, limits = resources["requests"], resources["limits"]
+    requests, limits = pairs(resources["requests"]), pairs(resources["limits"])
     yield Experiment(
         IDEA,
         [key],
         [
             f"Then you try to create {_TRIED} Pods in that namespace, which has none yet.",
-            f"Each requests `{requests['cpu']}` of CPU and `{requests['memory']}` of memory, with limits of `{limits['cpu']}` and `{limits['memory']}`.",
+            f"Each has the requests `{requests}` and the limits `{limits}`.",
         ],
         "How many of them are created?",
         "The number of Pods that are created is {value}.",
@@ -114,15 +114,18 @@ def of_limit_range(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         if not parts:
             continue
         default = _amount(name, limits[parts[0]][name])
-        plain, limit = rng.randint(1, 4), _text(name, default * rng.choice((3, 4, 5, 6)) // 4)
+        plain, limit = rng.randint(2, 4), _text(name, default * rng.choice((3, 4, 5, 6)) // 4)
         deciding = at(f"{path}.{parts[0]}.{name}")
         changes = [Change(key, deciding, _text(name, default * factor // 4)) for factor in (2, 3)]
         changes.append(Change(key, deciding, None))
-        pod = f"Then you create a Pod there. One container has only `limits.{name}: {limit}`, and the number of further containers, which have no `resources`, is {plain}."
+        pod = [
+            f"Then you create a Pod with {plain + 1} containers there.",
+            f"One has only `limits.{name}: {limit}`, and the others have no `resources`.",
+        ]
         yield Experiment(
             IDEA,
             [key],
-            [pod],
+            pod,
             "How many millicores of CPU does the Pod request in all?"
             if name == "cpu"
             else "How many mebibytes of memory does the Pod request in all?",

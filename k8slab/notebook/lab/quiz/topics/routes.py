@@ -100,7 +100,10 @@ def _prepare(key: Key, trial: Trial) -> None:
         ]
     else:
         manifest["spec"]["parentRefs"] = [{"name": "gateway"}]
-        spec = {"gatewayClassName": "traefik", "listeners": [{"name": "web", "port": 80, "protocol": "HTTP"}]}
+        spec: dict[str, object] = {
+            "gatewayClassName": "traefik",
+            "listeners": [{"name": "web", "port": 80, "protocol": "HTTP"}],
+        }
         metadata = {"name": "gateway", "namespace": key.namespace}
         trial.create(
             {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "Gateway", "metadata": metadata, "spec": spec}

@@ -82,8 +82,8 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     limiting += [
         (key, at(path)) for path, _one in (*requests, *matches(spec, "containers[].ports[].hostPort", f"{prefix}."))
     ]
-    for _key, path in limiting if key.kind != "DaemonSet" else ():
-        loosened = Change(key, path, "1m" if path[-1] == "cpu" else None)
+    for _key, place in limiting if key.kind != "DaemonSet" else ():
+        loosened = Change(key, place, "1m" if place[-1] == "cpu" else None)
         causes.append(
             Cause(
                 "Apart from the number of replicas, name a line that keeps the other Pods `Pending`.",
@@ -128,7 +128,7 @@ def _nodes(work: Work, key: Key, rng: Random, cpu: int) -> list[_Node]:
         labels = {label: value if not index or rng.random() < 0.5 else "other" for label, value in wanted.items()}
         labels |= {label: rng.choice(("a", "b")) for label in domains if label != _HOST and label not in labels}
         taint = rng.choice([None, *taints, *taints, *([foreign] if index and (taints or not cpu) else [])])
-        # Without a request, only a limit on each node's room makes a wrong guess differ from the answer.
+        # The rest is too small for another Pod, and far enough from both bounds to be plain.
         free = cpu * rng.randint(0 if index else 1, 3) + cpu * rng.randint(2, 8) // 10 if cpu else None
         nodes.append(_Node(name, labels, taint, free))
     return sorted(nodes, key=lambda one: one.name)

@@ -58,9 +58,8 @@ def of_files(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             where, volume = volumes.get(mount["name"], ("", {}))
             if "persistentVolumeClaim" in volume:
                 changes.append(Change(key, at(where), {"name": mount["name"], "emptyDir": {}}))
-        cases = drawn(
-            rng, *([_file_case(key, container["name"], one) for one in pool] for pool in (inside, outside)), 4
-        )
+        case = partial(_file_case, container["name"])
+        cases = drawn(rng, [*map(case, inside)], [*map(case, outside)], 4)
         action = (
             "Then the container is killed, and the kubelet restarts it."
             if is_restart
@@ -93,7 +92,7 @@ def of_files(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             ],
             "",
             "",
-            partial(_kept_files, key, container["name"], [_file_case(key, container["name"], file)], is_restart),
+            partial(_kept_files, key, container["name"], [case(file)], is_restart),
             causes=[Cause("Which line puts this file on a volume?", moved, [(key, at(path))])],
             expected=1,
         )
@@ -103,7 +102,7 @@ def _sh(trial: Trial, pod: Any, container: str, script: str) -> str:
     return trial.kubectl(pod.metadata.namespace, "exec", pod.metadata.name, "-c", container, "--", "sh", "-c", script)
 
 
-def _file_case(key: Key, container: str, file: str) -> Case:
+def _file_case(container: str, file: str) -> Case:
     def test(trial: Trial) -> tuple[bool, str]:
         pod = trial.subject
         is_kept = "yes" in _sh(trial, pod, container, f"test -f {shlex.quote(file)} && echo yes || true")
@@ -178,7 +177,9 @@ def _claims_left(key: Key, fewer: int, trial: Trial) -> Result:
     trial.kubectl(key.namespace, "scale", f"statefulset/{key.name}", f"--replicas={fewer}")
     trial.advance(600)
     starts = tuple(f"{one.metadata.name}-{key.name}-" for one in spec.volumeClaimTemplates)
-    count = sum(one.metadata.name.startswith(starts) for one in trial.lab.list("persistentvolumeclaims", key.namespace))
+    count = sum(
+        str(one.metadata.name).startswith(starts) for one in trial.lab.list("persistentvolumeclaims", key.namespace)
+    )
     deletes = field(spec, "persistentVolumeClaimRetentionPolicy.whenScaled") == "Delete"
     if count != len(starts) * (fewer if deletes else spec.replicas):
         raise Unfair("the Pods have not ended yet")

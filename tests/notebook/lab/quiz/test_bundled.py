@@ -1,0 +1,31 @@
+"""The right solutions of the bundled exercises give four questions, whose answers a new lab confirms."""
+
+import pytest
+
+from k8slab.classroom.grader.workers.forks import Template
+from tests.notebook.lab.quiz.anew import measured_anew
+from tests.notebook.lab.quiz.figures import questions_about
+from tests.notebook.lab.quiz.solutions import NAMES, notebooks, solved
+
+pytestmark = pytest.mark.thorough
+#: The solutions of these exercises end without objects of the learner's, or no topic is about their objects.
+WITHOUT_QUIZ = ()
+
+
+@pytest.fixture(scope="module")
+def template():
+    with Template() as one:
+        yield one
+
+
+@pytest.mark.parametrize("name", [one for one in NAMES if one not in WITHOUT_QUIZ])
+def test_each_right_solution_gives_four_questions(name, template):
+    counts = []
+    for seed, notebook in enumerate(notebooks(name).values()):
+        solution = solved(name, notebook, template)
+        if (questions := questions_about(solution, NAMES.index(name) * 10 + seed)) is not None:
+            counts.append(len(questions))
+            assert [measured_anew(one, solution.lab, 11) for one in questions] == [
+                one.result.value for one in questions
+            ]
+    assert set(counts) == {4}
