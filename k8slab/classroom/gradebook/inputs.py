@@ -90,11 +90,12 @@ def gather(book: Gradebook, standings: Standings, sources: Sources) -> Inputs:
     if not order.submissions:
         return Inputs(None, {}, [])
     files: dict[str, Path | str] = {f"work/{name}": path for name, path in work.items()}
-    files |= _checks(list(standings.outlines), sources)
+    files |= checks_of(list(standings.outlines), sources)
     return Inputs(order, files, [*versions, *(one.digest for one in uploads.values())])
 
 
-def _checks(exercises: list[str], sources: Sources) -> dict[str, Path | str]:
+def checks_of(exercises: list[str], sources: Sources) -> dict[str, Path | str]:
+    """Return a job's files for some exercises and their checks. Raises K8sLabError."""
     tables = read_tables(sources.rubrics, "exercises")
     if absent := [name for name in exercises if name not in tables]:
         raise K8sLabError(

@@ -17,14 +17,33 @@ import msgspec
 
 from k8slab.classroom.grader.intake.batch_options import Order
 from k8slab.classroom.grader.intake.instructions import Instructions
+from k8slab.classroom.grader.model.quiz import Purpose
 from k8slab.classroom.grader.model.warning import GradingWarning
 from k8slab.classroom.grader.run.graded_batch import GradedBatch
+from k8slab.classroom.grader.run.quiz import QuizBatch, Quizzes
 
 FILE = "job.json"
+#: The folder in the stream with the evidence of a `QuizBatch`.
+EVIDENCE = "evidence"
+
+
+class QuestionRequest(msgspec.Struct, frozen=True):
+    """A request for ``count`` questions about each hand-in that lacks them.
+
+    ``exercises`` and ``learners`` default to all. With ``with_scenes``, stored questions are kept and get their scenes.
+    With ``replaces``, even questions that were asked give way to new ones.
+    """
+
+    purpose: Purpose
+    count: int = 3
+    exercises: tuple[str, ...] = ()
+    learners: tuple[str, ...] = ()
+    with_scenes: bool = False
+    replaces: bool = False
 
 
 class Job(msgspec.Struct):
-    """The grading of one assignment.
+    """The grading of one assignment, or with a ``quiz`` the questions about its hand-ins.
 
     ``order`` has paths within the stream, and is None if there are no uploads or versions. ``batches`` are grades
     folders of ``k8slab grade``, which are regraded where they are.
@@ -35,16 +54,19 @@ class Job(msgspec.Struct):
     instructions: Instructions
     batches: list[str]
     workers: int
+    quiz: QuizBatch | None = None
 
 
 class Report(msgspec.Struct, omit_defaults=True):
-    """The progress of a job, or its end with a batch or an error."""
+    """The progress of a job, or its end with a batch, quizzes or an error."""
 
     done: int = 0
     total: int = 0
     is_last: bool = False
     batch: GradedBatch | None = None
     error: GradingWarning | None = None
+    quizzes: Quizzes | None = None
+    for_questions: bool = False
 
 
 def send(job: Job, files: Mapping[str, Path | str], archive: IO[bytes]) -> None:

@@ -1,8 +1,7 @@
-"""The queue of assignments that wait for grading. It is stored in the gradebook, so it survives a restart."""
+"""The queue of assignments that wait for grading or for questions. The gradebook stores it, so it survives restarts."""
 
 from __future__ import annotations
 
-import json
 import logging
 import os
 import subprocess
@@ -17,7 +16,10 @@ import msgspec
 
 from k8slab.classroom.gradebook import class_lists, inputs, jobs
 from k8slab.classroom.gradebook.course import Course
-from k8slab.classroom.gradebook.jobs import Job, Report
+from k8slab.classroom.gradebook.jobs import Job, QuestionRequest, Report
+from k8slab.classroom.gradebook.question_jobs import QuestionJob
+from k8slab.classroom.grader.intake.drafts import refuse_drafts
+from k8slab.classroom.grader.intake.instructions import Instructions
 from k8slab.classroom.grader.model.warning import Cause, GradingError, GradingWarning, as_warning
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import SHORT_WAIT, Gradebook, open_gradebook
@@ -26,6 +28,7 @@ from k8slab.classroom.grader.record.instructions import for_grading
 from k8slab.classroom.grader.record.standings import Standings, read_learners
 from k8slab.classroom.grader.record.storing import store
 from k8slab.classroom.grader.run.graded_batch import GradedBatch
+from k8slab.classroom.grader.run.quiz import Quizzes
 from k8slab.errors import K8sLabError
 
 #: The number of times that a job is started if its process dies.
@@ -42,17 +45,29 @@ class Options(NamedTuple):
     process: Callable[[Path], dict[str, Any]] | None = None
 
 
+class _Task(NamedTuple):
+    """An assignment in the queue, and who asked for its grading or its ``questions``."""
+
+    name: str
+    author: str
+    questions: QuestionRequest | None = None
+
+
 class Runner:
-    """Grades one assignment at a time in a separate process. ``errors`` has the failure of each one's last run."""
+    """Runs one task at a time in a separate process.
+
+    ``errors`` and ``question_errors`` have the failure of each assignment's last task of either kind.
+    """
 
     def __init__(self, folder: Path, course: Course, options: Options, follow: Callable[[Gradebook], None]) -> None:
         self._follow = follow
         self._folder, self._course, self._options = folder, course, options
         self._lock = threading.Lock()
-        #: The assignments with those who asked for their grading. The first one is being graded.
-        self._queue: list[list[str]] = []
+        #: The first task is running.
+        self._queue: list[_Task] = []
         self._report = Report()
         self.errors: dict[str, GradingWarning] = {}
+        self.question_errors: dict[str, GradingWarning] = {}
         #: The digests of uploads that k8slab made itself, which can be graded on a computer without the jail.
         self.trusted: set[str] = set()
         self.process: subprocess.Popen[bytes] | None = None
@@ -60,40 +75,55 @@ class Runner:
     def resume(self) -> None:
         """Go on with the runs that had not ended when the program stopped."""
         with open_gradebook(self._folder) as book:
-            for name, author in [] if self._queue else json.loads(book.note(_QUEUE) or "[]"):
-                self.start(book, name, author)
+            for task in [] if self._queue else msgspec.json.decode(book.note(_QUEUE) or "[]", type=list[_Task]):
+                self.start(book, *task)
 
-    def start(self, book: Gradebook, name: str, author: str) -> None:
-        """Have an assignment graded. If it is being graded, it runs once more, because its inputs may have changed."""
+    def start(self, book: Gradebook, name: str, author: str, questions: QuestionRequest | None = None) -> None:
+        """Have an assignment graded, or have ``questions`` made about its graded work.
+
+        If that task is running, it runs once more, because its inputs may have changed.
+        """
+        task = _Task(name, author, questions)
         with self._lock:
-            if name in (waiting for waiting, _ in self._queue[1:]):
+            # Questions must not run before a grading that was requested earlier.
+            waiting = self._queue[1:][-1:] if questions else self._queue[1:]
+            if any((one.name, one.questions) == (name, questions) for one in waiting):
                 return
-            book.set_note(_QUEUE, json.dumps([*self._queue, [name, author]]))
-            self._queue.append([name, author])
-            self.errors.pop(name, None)
+            book.set_note(_QUEUE, msgspec.json.encode([*self._queue, task]).decode())
+            self._queue.append(task)
+            self.question_errors.pop(name, None)
+            self._errors_of(task).pop(name, None)
             if len(self._queue) == 1:
                 threading.Thread(target=self._work, name="k8slab-grading", daemon=True).start()
 
     def progress(self, name: str) -> Report | None:
-        """Return the progress of an assignment, or None if it is neither being graded nor waiting."""
-        names = [one for one, _ in list(self._queue)]
-        return None if name not in names else self._report if name == names[0] else Report()
+        """Return the progress of an assignment's next task, or None if it has none."""
+        for at, task in enumerate(list(self._queue)):
+            if task.name == name:
+                return msgspec.structs.replace(Report() if at else self._report, for_questions=bool(task.questions))
+        return None
+
+    def _errors_of(self, task: _Task) -> dict[str, GradingWarning]:
+        return self.question_errors if task.questions else self.errors
 
     def _work(self) -> None:
         while True:
-            name, author = self._queue[0]
+            (name, author, questions), errors = self._queue[0], self._errors_of(self._queue[0])
             try:
-                self.grade(name, author)
-                self.errors.pop(name, None)
+                if questions:
+                    self.make_questions(name, author, questions)
+                else:
+                    self.grade(name, author)
+                errors.pop(name, None)
             except (K8sLabError, OSError) as error:
-                self.errors[name] = as_warning(error)
+                errors[name] = as_warning(error)
             except Exception:
-                logging.exception("cannot grade %s", name)
-                self.errors[name] = GradingWarning(Cause.OTHER, "k8slab has failed: its log has the details")
+                logging.exception("cannot run the grader for %s", name)
+                errors[name] = GradingWarning(Cause.OTHER, "k8slab has failed: its log has the details")
             with self._lock:
                 # If the note cannot be written, the run is only repeated after the next start.
                 with suppress(K8sLabError), open_gradebook(self._folder, wait=SHORT_WAIT) as book:
-                    book.set_note(_QUEUE, json.dumps(self._queue[1:]))
+                    book.set_note(_QUEUE, msgspec.json.encode(self._queue[1:]).decode())
                 self._queue, self._report = self._queue[1:], Report()
                 if not self._queue:
                     return
@@ -116,7 +146,9 @@ class Runner:
                 raise K8sLabError("there are no submissions yet")
             instructions = for_grading(book, [standings.definition])
             instructions.assignments = dict.fromkeys(standings.outlines, standings.assignment)
-            batch = self._run(Job(name, order, instructions, batches, self._options.workers), files)
+            batch = (
+                self._run(Job(name, order, instructions, batches, self._options.workers), files).batch or GradedBatch()
+            )
             if order or earlier:
                 batch.exercises = list(standings.outlines)
                 with book.change(author, f"Graded {standings.assignment.title}"):
@@ -129,12 +161,30 @@ class Runner:
                         lists = class_lists.stored_lists(book, ["", *standings.definition.subjects])
                         class_lists.match_hub_users(book, [listed for _, listed in lists])
 
-    def _run(self, job: Job, files: Mapping[str, Path | str]) -> GradedBatch:
+    def make_questions(self, name: str, author: str, request: QuestionRequest) -> None:
+        """Make questions now, and store them as one change. Raises K8sLabError or OSError."""
+        with open_gradebook(self._folder) as book, self._course.open() as sources:
+            self._follow(book)
+            standings = Standings(book, find_definition(book, name), read_learners(book, request.learners))
+            job = QuestionJob(book, standings, request)
+            if job.batch.hand_ins:
+                exercises = sorted({one.exercise for one in job.batch.hand_ins})
+                refuse_drafts(exercises, sources.drafts)
+                graded = standings.graded_inputs
+                job.batch.trust = self._options.trust or bool(graded and self.trusted >= graded)
+                # A class's questions take minutes, so even a computer with two cores uses both.
+                workers = max(self._options.workers, min(2, os.cpu_count() or 1))
+                files = job.files | inputs.checks_of(exercises, sources)
+                last = self._run(Job(name, None, Instructions(), [], workers, job.batch), files)
+                job.store(last.quizzes or Quizzes(), author)
+            job.require_graded()
+
+    def _run(self, job: Job, files: Mapping[str, Path | str]) -> Report:
         for _ in range(ATTEMPTS):
             if last := self._attempt(job, files):
                 if last.error:
                     raise GradingError(last.error)
-                return last.batch or GradedBatch()
+                return last
         raise K8sLabError(
             f"the grader's process ended {ATTEMPTS} times before it had finished: see the log for the cause"
         )

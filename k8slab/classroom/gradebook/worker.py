@@ -24,8 +24,10 @@ from k8slab.classroom.grader.intake.sources import open_sources
 from k8slab.classroom.grader.jail import isolation
 from k8slab.classroom.grader.model.warning import as_warning, storable
 from k8slab.classroom.grader.run.batch import grade_batch, settings_for
+from k8slab.classroom.grader.run.grade import Settings
 from k8slab.classroom.grader.run.graded_batch import GradedBatch
 from k8slab.classroom.grader.run.parallel import Progress, Workers
+from k8slab.classroom.grader.run.quiz import QuizBatch, Quizzes, make_quizzes
 from k8slab.classroom.grader.run.result_cache import ResultCache
 from k8slab.classroom.grader.workers.forks import Template
 from k8slab.classroom.grader.workers.papermill_import import load_papermill
@@ -57,6 +59,12 @@ def _run(job: Job, inputs: Path, progress: Progress) -> GradedBatch | None:
             return grade_batch(taken, order, rules, settings, workers, cache, progress)
 
 
+def _make_questions(batch: QuizBatch, threads: int, inputs: Path, progress: Progress) -> Quizzes:
+    with open_sources(None, inputs / "exercises", inputs / "grading") as sources, Template() as template:
+        settings = Settings(sources.exercises, sources.load())
+        return make_quizzes(batch, inputs / jobs.EVIDENCE, settings, Workers(threads, template), progress)
+
+
 def main() -> None:
     """Run the job on standard input."""
     isolation.die_with_parent()
@@ -68,12 +76,20 @@ def main() -> None:
         reports.write(msgspec.json.encode(one) + b"\n")
         reports.flush()
 
+    def progress(done: int, total: int) -> None:
+        report(Report(done, total))
+
+    last = Report(is_last=True)
     inputs = Path("inputs").absolute()
     try:
         with storage.exclusive(Path.cwd()):
             shutil.rmtree(inputs, ignore_errors=True)
             try:
-                batch = _run(jobs.receive(sys.stdin.buffer, inputs), inputs, lambda *count: report(Report(*count)))
+                job = jobs.receive(sys.stdin.buffer, inputs)
+                if job.quiz:
+                    last.quizzes = _make_questions(job.quiz, job.workers, inputs, progress)
+                else:
+                    last.batch = _run(job, inputs, progress)
             finally:
                 shutil.rmtree(inputs, ignore_errors=True)
     except (K8sLabError, OSError) as error:
@@ -81,7 +97,7 @@ def main() -> None:
     except KeyboardInterrupt:
         sys.exit(130)
     else:
-        report(Report(is_last=True, batch=batch))
+        report(last)
 
 
 if __name__ == "__main__":

@@ -29,7 +29,7 @@ from k8slab.base.sim.gc_tuning import seldom
 from k8slab.base.sim.not_simulated import collecting
 from k8slab.classroom.grader.checks.case import PastCase, Together
 from k8slab.classroom.grader.checks.limits import limits_of
-from k8slab.classroom.grader.checks.messages import PATIENCE, Answer, Question
+from k8slab.classroom.grader.checks.messages import PATIENCE, Answer, Question, QuizOrder
 from k8slab.classroom.grader.jail import frames, isolation, seccomp, submitted_files, warm
 from k8slab.classroom.grader.model import replay_recording
 from k8slab.classroom.grader.repository.applying import needs_all_objects
@@ -168,12 +168,20 @@ def _answer(checks: list[Check] | str, tier: str, channel: socket.socket, lent: 
 
 
 def _converse(checks: list[Check] | str, tier: str, channel: socket.socket, lent: socket.socket | None) -> bool:
-    """Receive a grading request and run its checks.
+    """Receive a request, and run its checks or make its questions.
 
     Return whether this process can be reused. The jail level (``tier``) is sent first.
     """
     frames.send(channel, tier)
-    question = msgspec.convert(frames.receive(channel), Question)
+    question = msgspec.convert(frames.receive(channel), Question | QuizOrder)
+    if isinstance(question, QuizOrder):
+        # Grading does not need the quiz's modules.
+        from k8slab.classroom.grader.checks.quiz import send_questions
+
+        submitted_files.keep_to(question.evidence.files, question.evidence.answers)
+        with seldom():
+            send_questions(question, channel, _set_time_limit)
+        return True
     if isinstance(checks, str):
         frames.send(channel, checks)
         return True

@@ -8,6 +8,7 @@ import msgspec
 
 from k8slab.base.i18n import ENGLISH
 from k8slab.classroom.grader.repository.report import Applied
+from k8slab.explain.quiz.model import Kind
 
 #: The wall-clock timeout as a multiple of the CPU time limit. It is generous because processes wait on a busy host.
 PATIENCE = 10
@@ -23,6 +24,8 @@ class Evidence(NamedTuple):
     ``scenario`` is the source of the exercise's ``scenario.py``, if any. ``own`` holds the per-learner values, if any.
     ``code`` describes the learner's controllers and plugins (``extension_host.py``). ``language`` is used for pictures
     and affects no verdict. ``supply`` is None for a notebook, and for a repository it names what the grader may create.
+
+    Gradebooks store these fields by name, so a new one needs a default.
     """
 
     answers: dict[str, Any]
@@ -42,7 +45,7 @@ class Limit(NamedTuple):
     notice: str = ""
 
 
-class Question(msgspec.Struct):
+class Question(msgspec.Struct, tag=True):
     """A request to run the named checks in order (all if the list is empty), with the seed of their clusters.
 
     ``seconds`` is the CPU time limit per check, and ``known`` holds earlier measurements. With ``pictures``, a failed
@@ -58,6 +61,18 @@ class Question(msgspec.Struct):
     pictures: bool = True
     diagnoses: bool = True
     limits: bool = False
+
+
+class QuizOrder(msgspec.Struct, tag=True):
+    """A request for ``count`` questions about a hand-in. ``seconds`` is the CPU time limit for each."""
+
+    evidence: Evidence
+    lab_seed: int
+    seconds: float
+    count: int
+    seed: int
+    kinds: tuple[Kind, ...]
+    with_scenes: bool = False
 
 
 class Answer(msgspec.Struct):

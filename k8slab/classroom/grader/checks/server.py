@@ -28,13 +28,15 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from k8slab.classroom.grader.checks.messages import APPLIED, CODE, PATIENCE, Answer, Evidence, Question
+from k8slab.classroom.grader.checks.messages import APPLIED, CODE, PATIENCE, Answer, Evidence, Question, QuizOrder
 from k8slab.classroom.grader.checks.rubric import Rubric
 from k8slab.classroom.grader.checks.verdict_cache import Verdicts
 from k8slab.classroom.grader.jail import frames, isolation
 from k8slab.classroom.grader.model import replay_recording
+from k8slab.classroom.grader.model.quiz import Scene, read_item, read_scene
 from k8slab.classroom.grader.model.replay_recording import safe_picture
 from k8slab.errors import K8sLabError
+from k8slab.explain.quiz.model import Item
 
 #: Maximum number of check servers running at once. The least recently used one is stopped first.
 MAX_BENCHES = 4
@@ -111,6 +113,28 @@ class Bench:
         if learn:
             self.lay_in(rubric, dict(wanted))
         return [dict(verdict or {}) for verdict in verdicts.values()]
+
+    def ask(
+        self, rubric: Rubric, order: QuizOrder, *, learn: bool = False, trust: bool = True
+    ) -> list[tuple[Item, Scene]]:
+        """Return questions about a hand-in with their scenes: those that came before its process ended or was late.
+
+        ``learn`` and ``trust`` are as in `judge`. Raises K8sLabError if the process cannot be jailed.
+        """
+        found: list[tuple[Item, Scene]] = []
+        with self._fork(rubric, None, learn) as channel:
+            if frames.receive(channel) == isolation.TIERS[-1] and not trust:
+                raise K8sLabError(isolation.WEAK)
+            frames.send(channel, msgspec.to_builtins(order))
+            with contextlib.suppress(frames.ChannelClosed, frames.ChannelTimeout):
+                # The last message is None. A process that is to be reused must be able to send it.
+                for _ in range(order.count + 1):
+                    match frames.receive(channel, time.monotonic() + 2 * PATIENCE * order.seconds):
+                        case [data, scene] if (item := read_item(data)) and item.prompt.kind in order.kinds:
+                            found.append((item, read_scene(scene) or Scene()))
+                        case None:
+                            break
+        return found[: order.count]
 
     def known(self, rubric: Rubric) -> Verdicts:
         """Return the cache of verdicts and measurements for a rubric's checks."""

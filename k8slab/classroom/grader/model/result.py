@@ -94,6 +94,8 @@ class Result(msgspec.Struct, kw_only=True):
     exam_time: ExamTime | None = None
     notebook: str = ""
     """The executed notebook, until a batch has moved it to the file ``executed``."""
+    evidence: str | msgspec.UnsetType = msgspec.UNSET
+    """What the checks received, as JSON, until a batch has moved it to the result's `Details`."""
 
     @property
     def points(self) -> str:

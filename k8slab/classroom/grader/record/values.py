@@ -18,6 +18,7 @@ from k8slab.classroom.grader.record.manual_points import ManualRow
 from k8slab.classroom.grader.run.graded_batch import COMMAND as COMMAND
 from k8slab.classroom.grader.run.graded_batch import PAGE as PAGE
 from k8slab.classroom.grader.run.graded_batch import StoredResult
+from k8slab.explain.quiz import model as quiz
 
 #: The source of an assignment, besides `PAGE`.
 COURSE = "course.toml"
@@ -67,6 +68,33 @@ class ManualPoints(Struct):
     comment: str = ""
     submission: str = ""
     verdict: str = ""
+
+
+class QuestionSet(Struct, omit_defaults=True):
+    """A learner's questions about an exercise. ``items`` is the file that has them, with their keys.
+
+    ``ideas`` has the idea of each question. ``seed``, ``kinds`` and the file ``evidence`` made them, and make their
+    scenes. ``work`` identifies the hand-in, and ``language`` is that of its notebook. The questions at the indexes
+    ``borrowed`` are about the reference solution, and ``fallback`` says why. ``replies`` is empty until an attempt
+    begins. A verdict is None while its question is not marked.
+    """
+
+    items: str
+    ideas: list[str]
+    seed: int = 0
+    kinds: tuple[quiz.Kind, ...] = quiz.WRITTEN_KINDS
+    evidence: str = ""
+    work: str = ""
+    language: str = "en"
+    borrowed: list[int] = []
+    fallback: str = ""
+    replies: list[quiz.Reply | None] = []
+    verdicts: list[bool | None] = []
+
+    @property
+    def is_begun(self) -> bool:
+        """Whether the learner has been asked, so that the questions must stay."""
+        return bool(self.replies or self.verdicts)
 
 
 class MergedEntry(NamedTuple):
@@ -162,6 +190,7 @@ LOGIN = Kind("login", bool)  # learner, item: a login; the value says whether it
 MARK = Kind("mark", ManualPoints)  # exercise or assignment, learner, item: a check, or "" for the total
 ACCEPTED = Kind("accepted", list[str])  # assignment, learner; the value has the IDs of accepted concerns
 REPLACE = Kind("replace", list[str])  # assignment, learner; the value has choices from `ReturnedMarks.choice`
+QUESTIONS = Kind("questions", QuestionSet)  # exercise, learner, item: the purpose
 TABLE = Kind("table", Table)  # item: the file's name
 PUBLISHED = Kind("published", Published)  # assignment, learner
 
@@ -169,6 +198,7 @@ PUBLISHED = Kind("published", Published)  # assignment, learner
 #: What people have decided about a learner in an assignment.
 DECISIONS: tuple[Kind[Any], ...] = (
     MARK,
+    QUESTIONS,
     ACCEPTED,
     PATHS,
     EXTENSION,

@@ -8,6 +8,7 @@ from __future__ import annotations
 import msgspec
 
 from k8slab.classroom.grader.checks.messages import Answer
+from k8slab.classroom.grader.model.quiz import Scene
 from k8slab.classroom.grader.model.replay_recording import Recording
 from k8slab.classroom.grader.model.result import Result
 from k8slab.classroom.grader.model.submission import LeanNotebook
@@ -16,9 +17,11 @@ from k8slab.classroom.grader.workers.reference import Reference
 from k8slab.course.checks import left_out
 from k8slab.course.checks.requirement import Requirement
 from k8slab.course_files.syllabus import CourseSpec
+from k8slab.explain.quiz.model import Item
 
 
 def prepare_types() -> None:
     """Let msgspec analyze the types in the calling thread."""
-    for kind in (Answer, CourseSpec, LeanNotebook, left_out.Answer, Recording, Reference, Report, Requirement, Result):
+    of_grading = Answer, CourseSpec, LeanNotebook, left_out.Answer, Recording, Reference, Report, Requirement, Result
+    for kind in (*of_grading, Item, Scene):
         msgspec.json.Decoder(kind)

@@ -7,6 +7,8 @@ import functools
 from pathlib import Path
 from typing import Any
 
+import msgspec
+
 from k8slab.base.i18n import ENGLISH, translate, using
 from k8slab.classroom.grader.intake.handin import RawSubmission
 from k8slab.classroom.grader.model.result import Result
@@ -25,8 +27,10 @@ def take_details(
     settings: Settings,
     files: Files,
 ) -> Details:
-    """Move the pictures, labs and replays out of a result, and return them with its work."""
+    """Move the pictures, labs, replays and evidence out of a result, and return them with its work."""
     details = Details(work_of(one, raw.files, result.files, handout))
+    if isinstance(result.evidence, str):
+        details.evidence, result.evidence = files.add(result.evidence.encode()), msgspec.UNSET
     for test in result.tests:
         replay = test.pop("replay", "")
         if picture := test.pop("picture", ""):

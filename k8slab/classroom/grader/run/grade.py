@@ -327,6 +327,9 @@ def _run_for(learner: str, task: Task, settings: Settings, template: Template) -
         result.flags += left_out_notes(ungraded, has_failed=True)
         result.flags += version_skew.notes(one, task.notebook, found.answers)
     result.notebook = notebook.decode()
+    if tests:
+        # The learner's controllers and plugins end with this session. The escapes of `json` survive `_cleaned`.
+        result.evidence = json.dumps(msgspec.to_builtins(evidence._replace(code=())._asdict()))
     return result, identity(found.learner) != identity(learner)
 
 

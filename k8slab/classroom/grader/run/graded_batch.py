@@ -91,7 +91,8 @@ class Details(Struct):
     """The large parts of a result: the work, and the files with the picture and the saved lab of each failed check.
 
     ``translations`` has the result's texts in the learner's language, so that feedback does not need the course.
-    ``replays`` has the files with the recordings, without the front end that plays them.
+    ``replays`` has the files with the recordings, without the front end that plays them. ``evidence`` is the file with
+    what the checks received, from which questions about the work are made.
     """
 
     work: list[Text] = []
@@ -100,6 +101,7 @@ class Details(Struct):
     language: str = "en"
     translations: dict[str, str] = {}
     replays: dict[str, str] = {}
+    evidence: str = ""
 
 
 class ReportData(Struct):
