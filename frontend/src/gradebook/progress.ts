@@ -1,4 +1,4 @@
-// The progress bar of a grading run.
+// The progress bar of a run of the grader, which grades or makes questions.
 
 import { announce } from "../announce";
 import { hasEdits } from "./forms";
@@ -8,22 +8,25 @@ export async function followProgress(): Promise<void> {
   const box = document.querySelector<HTMLElement>("[data-progress]");
   const [bar, label] = [box?.querySelector("progress"), box?.querySelector("span")];
   if (!(box?.dataset.progress && bar && label)) return;
+  const { activity, verb } = box.dataset;
   for (;;) {
     try {
       const progress: [number, number] | null = await (await fetch(box.dataset.progress)).json();
       if (!progress) break;
       const [done, total] = progress;
       if (total) [bar.max, bar.value] = [total, done];
-      label.textContent = total ? `Graded ${done} of ${total}. You can leave this page.` : "Grading is about to start.";
+      label.textContent = total
+        ? `${verb} ${done} of ${total}. You can leave this page.`
+        : `${activity} is about to start.`;
     } catch {
-      const problem = "The gradebook does not answer. Grading resumes when it next starts.";
+      const problem = `The gradebook does not answer. ${activity} resumes when it next starts.`;
       if (label.textContent !== problem) announce(problem);
       label.textContent = problem;
     }
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
   bar.remove();
-  label.textContent = "Grading has ended. Save your changes to see the results.";
+  label.textContent = `${activity} has ended. Save your changes to see the results.`;
   // A page with an action in its URL shows a refused form, whose text is not saved either.
   if (!hasEdits() && !new URLSearchParams(location.search).has("action")) location.reload();
   else announce(label.textContent);

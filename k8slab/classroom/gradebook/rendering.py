@@ -17,6 +17,7 @@ from k8slab.classroom.gradebook.advice import worded
 from k8slab.classroom.grader.export.feedback import sentence, with_code
 from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.paths import quoted
+from k8slab.explain.views.quiz.style import CSS as QUIZ_CSS
 from k8slab.explain.views.theme import report_css
 from k8slab.widgets.frontend_bundles import bundle
 
@@ -64,9 +65,10 @@ def _environment() -> Environment:
     made.filters["with_step"] = lambda one: worded(replace(one.warning, text=sentence(one.warning.text)))
     made.filters["message"] = lambda text: with_code(sentence(text))
     made.filters["short_login"] = short_login
+    made.filters["base64"] = lambda text: base64.b64encode(text.encode()).decode()
     made.filters["quoted"] = quoted
     made.filters["iso"] = lambda timestamp: datetime.fromtimestamp(timestamp, UTC).isoformat(timespec="seconds")
-    made.globals |= {"theme": THEME, "script": Markup(bundle("gradebook"))}
+    made.globals |= {"theme": THEME, "quiz_style": Markup(QUIZ_CSS), "script": Markup(bundle("gradebook"))}
     return made
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import itertools
 import re
 from collections.abc import Iterator
+from functools import partial
 from typing import Any, NamedTuple
 
 from k8slab.classroom.gradebook import path_form, rendering
-from k8slab.classroom.gradebook.pages import leftovers
+from k8slab.classroom.gradebook.pages import leftovers, oral_check
 from k8slab.classroom.gradebook.rendering import points
 from k8slab.classroom.gradebook.web import Request, Response, url
 from k8slab.classroom.grader.export import replays
@@ -17,6 +18,7 @@ from k8slab.classroom.grader.export.publication import details_of, feedback_of
 from k8slab.classroom.grader.export.scaling import scaled
 from k8slab.classroom.grader.export.term_table import cell_of
 from k8slab.classroom.grader.model.paths import PLUS
+from k8slab.classroom.grader.model.quiz import ORAL
 from k8slab.classroom.grader.model.replay_recording import safe_picture
 from k8slab.classroom.grader.model.warning import Cause
 from k8slab.classroom.grader.record import standings as states
@@ -25,7 +27,7 @@ from k8slab.classroom.grader.record.database import Key
 from k8slab.classroom.grader.record.leftover_actions import targets_of
 from k8slab.classroom.grader.record.manual_points import read_points
 from k8slab.classroom.grader.record.standings import Part, Standing, Standings, submission_of
-from k8slab.classroom.grader.record.values import ManualPoints
+from k8slab.classroom.grader.record.values import ManualPoints, QuestionSet
 from k8slab.errors import K8sLabError
 
 
@@ -106,6 +108,8 @@ def show(request: Request) -> Response:
         why_ungraded=states.WHY_UNGRADED,
         headings=HEADINGS,
         plus=PLUS,
+        asked_of=partial(oral_check.asked_of, request, one),
+        oral_score=oral_check.score,
         changes=book.history(8, about=[Key(subject, one.learner) for subject in standings.definition.subjects]),
     )
 
@@ -143,12 +147,16 @@ def read_mark(
 
 
 def save(request: Request) -> Response:
-    """Store the fields that the marker has changed."""
+    """Store the fields that the marker has changed, and the verdicts of an oral check."""
     standings, learner = request.standings, request.known_learner(request.text("learner"))
     one, name = standings.of(learner), standings.assignment.name
     marks, parts, fields = {}, [], list(fields_of(standings, one))
+    ticked = dict(oral_check.ticked(request, one))
+    for found in ticked.values():
+        parts.append("Oral check: {} of {} right".format(*oral_check.score(found)))
+    filled = _filled(request, fields, ticked)
     for field in fields:
-        if texts := edited(request, field.name):
+        if texts := filled.get(field.key) or edited(request, field.name):
             lowest = 0 if field.key.item else -field.maximum
             verdict = request.text(f"shown-verdict:{field.name}") or standings.verdict(one, field.key)
             seen = request.text(f"submission:{field.key.subject}"), verdict
@@ -159,12 +167,30 @@ def save(request: Request) -> Response:
         raise K8sLabError("a regrade has changed the checks since you opened the page: look at them, and save again")
     members = standings.team(learner) if request.text("team") else [learner]
     with request.change(f"Marked {', '.join(members)} in {standings.assignment.title}. {'; '.join(parts)}"):
+        for key, found in ticked.items():
+            request.book.put(values.QUESTIONS, key, found)
         for key, mark in marks.items():
-            for member in members:
+            # An oral check is about one person, also in a group.
+            for member in [learner] if key in filled else members:
                 request.book.put(values.MARK, key._replace(learner=member), mark)
     if request.texts("next") and not request.text("next"):
         return request.redirect("assignment", name=name)
     return request.redirect("marking", name=name, learner=request.text("next") or learner)
+
+
+def _filled(request: Request, fields: list[Field], ticked: dict[Key, QuestionSet]) -> dict[Key, tuple[str, str]]:
+    """Return the points and comment of the criterion that the marker fills from the oral check. Raises K8sLabError."""
+    if not request.text("fill"):
+        return {}
+    field = next((one for one in fields if one.name == request.text("fill")), None)
+    if not (field and field.test and field.test.get("is_criterion")):
+        raise K8sLabError("the exercise no longer has this criterion: save without it")
+    key = field.key._replace(item=ORAL)
+    right, marked = oral_check.score(ticked.get(key) or request.book.get(values.QUESTIONS, key))
+    if not marked:
+        raise K8sLabError("mark at least one answer of the oral check as right or wrong")
+    _, comment = edited(request, field.name) or field.texts
+    return {field.key: (points(field.maximum * right / marked), comment)}
 
 
 def _described(field: Field, texts: tuple[str, str]) -> str:

@@ -43,8 +43,6 @@ def _questions(order: QuizOrder) -> Iterator[Question]:
         done = since(evidence.scenario, journal) if evidence.scenario else None
         # The first of those entries is the scenario's last one.
         start = len(journal) - len(done) + 1 if done else 0
-        # A notebook's manifest was applied to its lab, but files were not.
-        manifest = manifest if evidence.supply is not None else ""
     elif manifest:
         is_project = ANSWER in evidence.answers
         lab = shop.empty(case).lab if is_project else case.prepared() if evidence.scenario else case.lab()

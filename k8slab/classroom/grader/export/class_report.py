@@ -12,6 +12,7 @@ from k8slab.classroom.grader.model.warning import GradingWarning
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.manual_points import ByHand
 from k8slab.classroom.grader.record.marks import mark_of, total_mark
+from k8slab.classroom.grader.record.question_sets import missed_ideas
 from k8slab.classroom.grader.record.run_warnings import warnings_of
 from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.grader.run.graded_batch import ReportData
@@ -44,4 +45,5 @@ def class_report(book: Gradebook, standings: Standings, worded: Callable[[Gradin
         for cause, paths in found.ungraded.items():
             data.ungraded.setdefault(cause, []).extend(paths)
     warnings = list(map(worded, warnings_of(standings, everyone)))
-    return overview.page(marks, rules.titles, data, missing, warnings, advice)
+    ideas = missed_ideas(book, standings.outlines, (one.learner for one in everyone))
+    return overview.page(marks, rules.titles, data, missing, warnings, advice, ideas)

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from k8slab.classroom.grader.export.feedback import HEADINGS, STYLE, name_of, percent_of, sentence, template_of
 from k8slab.classroom.grader.model.result import UNDECIDED, Result
+from k8slab.classroom.grader.record.question_sets import MissedIdea
 from k8slab.classroom.grader.run.graded_batch import ReportData
 from k8slab.classroom.grader.run.similarity import Alike
 
@@ -33,6 +34,7 @@ td .bar { width: 7rem; margin-top: .5rem; } td.name { width: 14rem; } .axis { fo
 pre { overflow-x: auto; font-size: .85rem; } summary { cursor: pointer; }
 @media (max-width: 34rem) { td .bar { width: 3rem; } td.name { width: 5.5rem; } }
 a { color: inherit; } td ol { margin: .3rem 0; padding-left: 1.4rem; } .note { overflow-wrap: anywhere; }
+.bar.missed div { background: var(--bad); }
 .files { margin-top: 1rem; } .files details { margin-left: 1.2rem; }
 </style></head><body>
 <h1>Class results</h1><div class="soft">{{ count }} {{ "result" if count == 1 else "results" }}</div>
@@ -48,6 +50,13 @@ alternatives</a>{% endif %}</td></tr>{% endfor %}</table>{% endif %}
 {% if ungraded %}<details class="files"><summary>All files that were not graded</summary>
 {% for cause, paths in ungraded.items() %}<details><summary>{{ sentence(cause) | marked }} ({{ paths | length }})
 </summary><pre>{{ paths | join("\n") }}</pre></details>{% endfor %}</details>{% endif %}
+{% if ideas %}<h2>Ideas that the class missed</h2>
+<p class="soft">From the oral checks and the supervised quiz: the learners who gave a wrong answer about an idea,
+out of those who were asked about it.</p>
+<table>{% for idea in ideas %}<tr><td role="rowheader">{{ idea.title }}</td>
+<td class="number">{{ idea.missed }} of {{ idea.asked }} missed it</td>
+<td class="number"><div class="bar missed"><div style="width:{{ (100 * idea.missed / idea.asked) | round | int }}%">
+</div></div></td></tr>{% endfor %}</table>{% endif %}
 {% for part in parts %}
 <h2>{{ part.title }}</h2>
 <div class="soft">{{ part.results | length }} {{ "result" if part.results | length == 1 else "results" }},
@@ -120,6 +129,7 @@ def page(
     missing: Sequence[str] = (),
     warnings: Sequence[str] = (),
     advice: str = "",
+    ideas: Sequence[MissedIdea] = (),
 ) -> str:
     """Return the report on some marks. ``missing`` has the learners without a submission.
 
@@ -143,6 +153,7 @@ def page(
         "undecided": [one for one in results if one.verdict == UNDECIDED and not one.parts],
         "ungraded": data.ungraded,
         "advice": advice,
+        "ideas": ideas,
         "sentence": sentence,
     }
     shown["reasons"] = _reasons
