@@ -25,6 +25,7 @@ if TYPE_CHECKING:
         WhyView,
     )
     from k8slab.widgets.present import Presentation
+    from k8slab.widgets.quiz import QuizView
     from k8slab.widgets.shell import ShellView
     from k8slab.widgets.view import ClusterView
     from k8slab.widgets.walkthrough import WalkthroughView
@@ -47,6 +48,7 @@ _MODULES = {
     "RecoveryView": "pictures",
     "WhyView": "pictures",
     "Presentation": "present",
+    "QuizView": "quiz",
     "ShellView": "shell",
     "ClusterView": "view",
     "WalkthroughView": "walkthrough",
@@ -68,6 +70,7 @@ __all__ = [
     "Palette",
     "PictureView",
     "Presentation",
+    "QuizView",
     "RecoveryView",
     "ShellView",
     "Sliders",

@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
+from abc import ABCMeta
 from typing import Any
 
 import ipywidgets
+import traitlets
+
+
+class SequenceWithTraits(traitlets.MetaHasTraits, ABCMeta):
+    """The metaclass of a widget that is also a sequence."""
 
 
 class Embeddable(ipywidgets.Widget):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from abc import ABCMeta
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
@@ -10,7 +9,7 @@ import anywidget
 import traitlets
 
 from k8slab.explain.views.explanations.walkthrough import WalkthroughDisplay
-from k8slab.widgets.embeddable import Embeddable
+from k8slab.widgets.embeddable import Embeddable, SequenceWithTraits
 from k8slab.widgets.frontend_bundles import WALKTHROUGH, loader_text, module_message
 from k8slab.widgets.open_scene import OpenScene
 from k8slab.widgets.options import THEMES
@@ -85,11 +84,7 @@ class AnswerScene(SceneWidget):
         self.scene_data = self._why_scenes.data(self._plain)
 
 
-class _SequenceWithTraits(traitlets.MetaHasTraits, ABCMeta):
-    """The metaclass of a widget that is also a sequence."""
-
-
-class WalkthroughView(WalkthroughDisplay, SceneWidget, metaclass=_SequenceWithTraits):
+class WalkthroughView(WalkthroughDisplay, SceneWidget, metaclass=SequenceWithTraits):
     """What ``lab.walkthrough`` returns in a notebook: its entries, and a widget that shows their scene.
 
     These traits, and ``layout``, can be passed to ``lab.walkthrough``, set, observed and linked:

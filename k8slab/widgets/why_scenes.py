@@ -11,6 +11,7 @@ from k8slab.base.i18n import _, translate_engine
 from k8slab.base.sim.clock import SECOND
 from k8slab.base.sim.duration import format_duration
 from k8slab.errors import K8sLabError
+from k8slab.explain.views.explanations.walkthrough import WalkthroughDisplay
 from k8slab.explain.why.watch import with_fix
 from k8slab.widgets.answer_steps import answer_steps, watch_label
 from k8slab.widgets.object_details import parts_of
@@ -77,6 +78,13 @@ class WhyScenes:
         if is_free:
             data["objects"] = drawn_objects(story)
         return data | {"key": self._keep(_Asked(answer, untested))}
+
+    def data_of(self, shown: WalkthroughDisplay | WhyDisplay) -> Data:
+        """Return the scene of a walkthrough or of an answer. Without steps it is empty."""
+        if not isinstance(shown, WalkthroughDisplay):
+            return self.data(shown)
+        scene = OpenScene(self._lab, shown._found)
+        return scene.steps(shown._read()) | {"key": self._keep(scene)} if shown else {}
 
     def respond(self, request: Data, send: Callable[[Data], object]) -> None:
         """Send the scene that a button has requested, or the reason why there is none."""

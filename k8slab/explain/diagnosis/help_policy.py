@@ -139,6 +139,11 @@ class HelpPolicy:
         if not self.shows_causes:
             raise K8sLabError(_("A what-if is not available during an exam or an incident, or where help is limited."))
 
+    def request_quiz(self) -> None:
+        """Raise K8sLabError unless help is free, because a quiz's explanations may name the fault to be found."""
+        if not self.shows_causes:
+            raise K8sLabError(_("A quiz is not available during an exam or an incident, or where help is limited."))
+
     def request_walkthrough(self) -> None:
         """Count a walkthrough, which may name the fault of an incident. Raises K8sLabError if help is off."""
         if not self.gives_hints:
