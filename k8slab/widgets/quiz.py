@@ -232,7 +232,7 @@ class QuizView(Quiz, Embeddable, ipywidgets.VBox, metaclass=SequenceWithTraits):
         if not (is_open and self._made[self._index].item.prompt.kind == "repair"):
             self._close_terminal()
         elif self._terminal is None:
-            self._terminal = ShellView(self._made[self._index].lab)
+            self._terminal = ShellView(self._made[self._index].lab, layout={"max_width": "1000px", "margin": "0"})
         with self._card.hold_sync():
             self._card.page = self.page
             self._card.needs_question = len(self._made) < min(self._index + 2, self._expected)

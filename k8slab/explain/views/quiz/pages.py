@@ -45,7 +45,7 @@ def summary_page(title: str, answered: Sequence[tuple[Item, Reply | None]], rema
         sign = span("quiz-passed" if is_right else "quiz-failed", "✓" if is_right else "✗", aria_hidden="true")
         spoken = span("quiz-spoken", f"{_('Right.') if is_right else _('Not quite.')} ")
         idea = f"<b>{esc(translate(item.key.idea))}</b>"
-        summary = f"{sign}{spoken}{idea} <span class=k8s-quiz-label>{sentences_html(item.prompt.sentences)}</span>"
+        summary = f"{sign}{spoken}{idea} <span class=k8s-quiz-label>{sentences_html(item.prompt.sentences[-1:])}</span>"
         rows.append(f"<details><summary>{summary}</summary>{_answered(number, item, reply, '')}</details>")
     score = _("You answered {right} of {count} right.").format(right=right, count=len(answered))
     return _title(title) + line("quiz-text", score) + div("quiz-summary", *rows) + line("quiz-label", remark)

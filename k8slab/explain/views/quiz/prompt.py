@@ -28,7 +28,9 @@ def prompt_html(
     """
     side = div("quiz-side", field_html(prompt, name=name, reply=reply, key=key), beside)
     listing = listing_html(prompt, name=name, reply=reply, key=key)
-    return div("quiz", div("quiz-text", sentences_html(prompt.sentences)), div("quiz-columns", listing, side))
+    # The last sentence asks, and those before it describe the experiment.
+    parts = sentences_html(prompt.sentences[:-1]), f"<b>{sentences_html(prompt.sentences[-1:])}</b>"
+    return div("quiz", div("quiz-text", " ".join(parts).strip()), div("quiz-columns", listing, side))
 
 
 def sentences_html(sentences: Iterable[str]) -> str:
