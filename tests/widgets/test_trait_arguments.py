@@ -35,6 +35,7 @@ VIEWS = {
     "packet": lambda lab, **traits: lab.packet("pod/web", "http://web", **traits),
     "palette": lambda lab, **traits: lab.palette(**traits),
     "present": lambda lab, **traits: lab.present("self-healing", **traits),
+    "quiz": lambda lab, **traits: lab.quiz(**traits),
     "reachability": lambda lab, **traits: lab.reachability(**traits),
     "recovery": lambda lab, **traits: lab.recovery("deployment/web", **traits),
     "request_path": lambda lab, **traits: lab.request_path(**traits),
@@ -70,7 +71,7 @@ def lab(started):
 
 
 def test_the_table_has_every_method_that_returns_a_widget():
-    returns = re.compile("|".join([*widgets.__all__, "Display", "Charts", "Decision", "Traffic"]))
+    returns = re.compile("|".join([*widgets.__all__, "Display", "Charts", "Decision", "Quiz", "Traffic"]))
     methods = inspect.getmembers(Lab, inspect.isfunction)
     found = {name for name, one in methods if name[0] != "_" and returns.search(one.__annotations__.get("return", ""))}
     # `picture` and `walkthrough` return no widget, and `test_dock.py` has the arguments of `dock`.

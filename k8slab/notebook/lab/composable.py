@@ -32,6 +32,17 @@ def boxed(box: str, result: T) -> T:
     return getattr(boxes, box)(result) if boxes else result
 
 
+def class_for(view: str, plain: type[T], traits: Mapping[str, Any]) -> type[T]:
+    """Return the class ``view`` of `k8slab.widgets`, or in a plain script its base class. Validates the traits."""
+    check_traits(view, traits)
+    # The widget's own module is the one that fails to import without ipywidgets.
+    widgets = _widget_module("k8slab.widgets")
+    try:
+        return getattr(widgets, view) if widgets else plain
+    except ImportError:
+        return plain
+
+
 def _widget_module(name: str) -> ModuleType | None:
     """Import a module that needs ipywidgets. Return None in a plain script, or if ipywidgets is not installed."""
     if not any(sys.modules.get(each) for each in _NOTEBOOK):

@@ -1,4 +1,4 @@
-"""`Lab.why`: the question that its arguments describe, and what the help policy lets the answer show."""
+"""`Lab.why` and `Lab.quiz`: the user's questions to the lab and the lab's to the user, behind the help policy."""
 
 from __future__ import annotations
 
@@ -14,18 +14,19 @@ from k8slab.notebook.lab.network import Networked
 
 with lazy_imports(globals()):
     from k8slab.base.i18n import _
-    from k8slab.notebook.lab.composable import with_traits
+    from k8slab.notebook.lab.composable import class_for, with_traits
     from k8slab.notebook.lab.lookup import meant
 
 if TYPE_CHECKING:
     from k8slab.explain.analysis.findings import Diagnosis
     from k8slab.explain.analysis.graph import Key
     from k8slab.explain.views.explanations.why import WhyDisplay
+    from k8slab.explain.views.quiz.display import Quiz
     from k8slab.explain.why.model import Answer
 
 
 class Why(Networked):
-    """The method of `Lab` that answers "why?"."""
+    """The methods of `Lab` that answer "why?" and that ask questions."""
 
     def why(
         self,
@@ -73,6 +74,41 @@ class Why(Networked):
         draw = partial(self._why, target, namespace, at, source, verify)
         options = {"namespace": namespace or "", "time": time, "source": source or "", "verify": verify}
         return with_traits("WhyView", self, draw, traits, selected=target, **options)
+
+    @locked
+    def quiz(self, count: int = 4, seed: int = 0, **traits: Any) -> Quiz:
+        """Ask questions about the objects that you have created. The lab does not change.
+
+        Each answer comes from an experiment with your objects as they are now. You predict a result, predict it after
+        one line has changed, find the line that causes a result, or repair a changed line with kubectl.
+
+        Args:
+            count: The most questions to ask, from 1 to 50. There are fewer if your objects give no more.
+            seed: A whole number that selects the questions. The same lab and seed give the same ones.
+            **traits: The widget's traits, such as ``layout``.
+
+        Returns:
+            A sequence of questions, each with its ``text``, its ``answer`` and the fork ``lab`` that shows it.
+            It prints without the answers, and a notebook asks one question at a time.
+
+        Raises:
+            K8sLabError: An argument is invalid, or the lab belongs to an exam or an incident.
+
+        Examples:
+            >>> lab = Lab()
+            >>> _ = lab.kubectl("create deployment web --image=nginx:1.29 --replicas=3", echo=False)
+            >>> lab.run("20s")
+            >>> [question] = lab.quiz(count=1)
+            >>> "web" in question.text
+            True
+        """
+        from k8slab.explain.views.quiz.display import Quiz
+        from k8slab.notebook.lab.quiz_source import checked_numbers, questions_about
+
+        count, seed = checked_numbers(count, seed)
+        view = class_for("QuizView", Quiz, traits)
+        self._help.request_quiz()
+        return view(questions_about(self, count, seed), count, **traits)  # type: ignore[arg-type]
 
     @locked
     def _why(

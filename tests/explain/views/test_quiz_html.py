@@ -72,6 +72,12 @@ def test_a_time_in_the_range_is_right():
     assert "from 30 to 50 s" in key_html(SECONDS, key)
 
 
+def test_several_right_lines_are_given_as_ranges_and_list_items_have_their_own_lines():
+    html = verdict_html(LINE, Key(1, "Services", ("Two steps:", "1. First.", "2. Second."), also=(2, 3, 5)), 5)
+    assert "Any of these lines is right: 1–3, 5." in html and html.count("Line 5") == 2
+    assert re.findall(r'quiz-item">(.*?)<', html) == ["1. First.", "2. Second."]
+
+
 def test_the_texts_and_numbers_of_a_stored_question_are_not_trusted():
     text = '"><img src=x>`<img>`'
     prompt = Prompt("change", "choice", (text,), (text,), Edit(-5, 10**9, (text,)), (text,))

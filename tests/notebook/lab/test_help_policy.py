@@ -240,7 +240,8 @@ def advice_in(result):
 
 def test_every_member_and_mode_is_classified():
     members = {name for name in dir(Lab) if not name.startswith("_")} | {f"mode {mode}" for mode in MODES}
-    assert members == {*VIEWS, "change", "diagnose", "walkthrough", "what_if", *INDIRECT.split(), *OTHERS.split()}
+    requested = {"change", "diagnose", "quiz", "walkthrough", "what_if"}
+    assert members == {*VIEWS, *requested, *INDIRECT.split(), *OTHERS.split()}
 
 
 @pytest.mark.parametrize("name", VIEWS)
@@ -268,6 +269,14 @@ def test_a_walkthrough_is_counted_or_refused(ordinary, exam_lab):
     counted._help = counted._help.counted(requests.append)
     assert "counts as a hint" in counted.walkthrough().text and requests == [""]
     assert "off during an exam" in attempt(exam_lab.walkthrough)
+
+
+def test_a_quiz_is_refused_unless_help_is_free(ordinary, exam_lab):
+    counted = ordinary.fork()
+    counted._help = counted._help.counted()
+    for lab in (counted, exam_lab):
+        with pytest.raises(K8sLabError, match="not available during an exam or an incident"):
+            lab.quiz()
 
 
 def test_the_control_plane_view_names_a_fault_only_on_an_ordinary_lab(ordinary):

@@ -26,7 +26,9 @@ def verdict_html(prompt: Prompt, key: Key, reply: Reply | None, *, whose: str = 
     """Return a green or red box with a reply beside the answer. ``whose`` replaces the label "Your answer"."""
     is_right = key.accepts(reply)
     given = _result(whose or _("Your answer"), prompt, reply)
-    results = div("quiz-results", given, _result(_("The lab's result"), prompt, key.answer))
+    # Of several right lines, the one that was chosen is shown, so that two different values do not look like an error.
+    result = reply if is_right and reply in key.also else key.answer
+    results = div("quiz-results", given, _result(_("The lab's result"), prompt, result))
     headline = f"✓ {_('Right.')}" if is_right else f"✗ {_('Not quite.')}"
     return verdict_box(is_right, "" if reply is None else headline, results, explanation_html(prompt, key), below)
 

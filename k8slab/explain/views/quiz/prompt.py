@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 
 from k8slab.base.i18n import _, joined, translate
@@ -34,8 +35,15 @@ def prompt_html(
 
 
 def sentences_html(sentences: Iterable[str]) -> str:
-    """Return English sentences as translated inline HTML. Text between backticks becomes code."""
-    return joined(marked(translate(one)) for one in sentences)
+    """Return English sentences as translated inline HTML. Text between backticks becomes code.
+
+    A sentence that starts with a number, as in "1. ", is an item of a list and gets a line of its own.
+    """
+    parts = []
+    for sentence in sentences:
+        html = marked(translate(sentence))
+        parts.append(f'<span class="k8s-quiz-item">{html}</span>' if re.match(r"\d+\. ", sentence) else html)
+    return joined(parts)
 
 
 def listing_html(prompt: Prompt, *, name: str = "", reply: Reply | None = None, key: Key | None = None) -> str:

@@ -37,4 +37,18 @@ def tolerance_text(prompt: Prompt, key: Key) -> str:
     if key.low is not None and key.high is not None:
         return _("Any time from {low} to {high} s is right.").format(low=key.low, high=key.high)
     others = [reply_text(prompt, one) for one in key.also if one != key.answer]
+    if prompt.form == "line" and len(others) > 1:
+        lines = _ranges({one for one in (key.answer, *key.also) if isinstance(one, int)})
+        return _("Any of these lines is right: {lines}.").format(lines=lines)
     return _("Also right: {answers}.").format(answers=_(", ").join(others)) if others else ""
+
+
+def _ranges(numbers: set[int]) -> str:
+    """Format numbers with their runs joined.
+
+    >>> _ranges({3, 4, 5, 9})
+    '3–5, 9'
+    """
+    starts = sorted(one for one in numbers if one - 1 not in numbers)
+    ends = sorted(one for one in numbers if one + 1 not in numbers)
+    return ", ".join(str(start) if start == end else f"{start}–{end}" for start, end in zip(starts, ends, strict=True))

@@ -6,6 +6,8 @@ from k8slab.explain.views.theme import MONO
 
 CSS = f"""
 .k8s-quiz-text{{margin:0 0 12px;font-size:15px;line-height:1.5;overflow-wrap:anywhere}}
+.k8s-quiz-item{{display:block;margin:2px 0;padding-left:1.4em;text-indent:-1.4em}}
+.k8s-quiz-item *{{text-indent:0}}
 .k8s-quiz-text>b{{font-weight:600}}
 :is(.k8s-quiz,.k8s-quiz-key) code{{font:.92em {MONO};padding:0 .25em;border-radius:3px;color:inherit;
  background:color-mix(in srgb,currentColor 9%,transparent)}}
