@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 
 from k8slab.base.i18n import _, joined, translate
@@ -28,12 +29,21 @@ def prompt_html(
     """
     side = div("quiz-side", field_html(prompt, name=name, reply=reply, key=key), beside)
     listing = listing_html(prompt, name=name, reply=reply, key=key)
-    return div("quiz", div("quiz-text", sentences_html(prompt.sentences)), div("quiz-columns", listing, side))
+    # The last sentence asks, and those before it describe the experiment.
+    parts = sentences_html(prompt.sentences[:-1]), f"<b>{sentences_html(prompt.sentences[-1:])}</b>"
+    return div("quiz", div("quiz-text", " ".join(parts).strip()), div("quiz-columns", listing, side))
 
 
 def sentences_html(sentences: Iterable[str]) -> str:
-    """Return English sentences as translated inline HTML. Text between backticks becomes code."""
-    return joined(marked(translate(one)) for one in sentences)
+    """Return English sentences as translated inline HTML. Text between backticks becomes code.
+
+    A sentence that starts with a number, as in "1. ", is an item of a list and gets a line of its own.
+    """
+    parts = []
+    for sentence in sentences:
+        html = marked(translate(sentence))
+        parts.append(f'<span class="k8s-quiz-item">{html}</span>' if re.match(r"\d+\. ", sentence) else html)
+    return joined(parts)
 
 
 def listing_html(prompt: Prompt, *, name: str = "", reply: Reply | None = None, key: Key | None = None) -> str:
