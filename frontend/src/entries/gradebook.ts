@@ -5,7 +5,7 @@ import { enhanceForms, focusResult } from "../gradebook/forms";
 import { listenToKeys } from "../gradebook/keys";
 import { enhanceMarkerName } from "../gradebook/marker-name";
 import { fitPictures } from "../gradebook/pictures";
-import { followProgress } from "../gradebook/progress";
+import { followProgress, returnToSection } from "../gradebook/progress";
 import { followSending, localizeTimes } from "../gradebook/sending";
 import { acceptFiles } from "../gradebook/uploads";
 
@@ -16,6 +16,7 @@ enhanceMarkerName();
 listenToKeys();
 fitPictures();
 acceptFiles();
+returnToSection();
 void followProgress();
 localizeTimes(document);
 void followSending();

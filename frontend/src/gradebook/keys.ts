@@ -39,6 +39,7 @@ export function listenToKeys(): void {
       event.preventDefault();
       target.closest("details")?.setAttribute("open", "");
       target.focus();
+      if (target.matches("section")) target.scrollIntoView();
       if (target instanceof HTMLAnchorElement) target.click();
       if (target instanceof HTMLInputElement) target.select();
     }

@@ -3,6 +3,15 @@
 import { announce } from "../announce";
 import { hasEdits } from "./forms";
 
+/** Go to the section that has started a run. The browser would restore the position that the shorter page had. */
+export function returnToSection(): void {
+  const section = document.getElementById(location.hash.slice(1));
+  if (!section?.matches(".questions")) return;
+  history.scrollRestoration = "manual";
+  section.focus();
+  section.scrollIntoView();
+}
+
 /** Update the bar until the run ends. Then show its results, unless that would discard typed text. */
 export async function followProgress(): Promise<void> {
   const box = document.querySelector<HTMLElement>("[data-progress]");

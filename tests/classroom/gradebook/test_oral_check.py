@@ -32,7 +32,7 @@ def _attempt(_self, job, files):
         work = files[f"evidence/{one.evidence}"] if one.evidence else "the reference"
         prompt = model.Prompt("predict", "number", (f"How many Pods has {work}?",), (f"<b>seed: {one.seed}",), most=5)
         items = one.items or [model.Item(prompt, model.Key(2, idea, (SECRET,))) for idea in IDEAS]
-        scene = Scene([Step("It starts.", "", "<svg><script>x</script></svg>")], 1) if job.quiz.with_scenes else Scene()
+        scene = Scene([Step("It starts.", "", "<script>x", "<script>x")], 1) if job.quiz.with_scenes else Scene()
         quizzes.append(Quiz(one.kinds, items, [scene] * 3, [] if one.evidence else [0, 1, 2]))
     return Report(quizzes=Quizzes(quizzes))
 
@@ -174,7 +174,7 @@ def test_the_queue_of_an_earlier_release_resumes_and_keeps_a_request(tmp_path, m
 
 
 @pytest.mark.thorough
-def test_the_graders_process_makes_the_questions(tmp_path):
+def test_the_graders_process_makes_the_questions_and_later_their_scenes(tmp_path):
     write_course(tmp_path, "journal = true\n")
     you = Marker.at(tmp_path)
     you.assign()
@@ -183,10 +183,15 @@ def test_the_graders_process_makes_the_questions(tmp_path):
     you.do("assignment", "grade")
     while you.site.runner.progress(NAME):
         time.sleep(0.05)
+    # Another process makes the scenes, and must find the same questions.
+    assert you.make_for_class() == ""
+    while you.site.runner.progress(NAME):
+        time.sleep(0.05)
     assert you.do("marking", "make-questions", learner="a", exercise=NAME) == ""
     assert "Questions are being made" in you.get("marking", learner="a")
     while you.site.runner.progress(NAME):
         time.sleep(0.05)
     assert you.site.runner.question_errors == {} and len(you.questions("a").ideas) == 3
-    assert "Picture of step 1" in you.get("scene", learner="a", exercise=NAME, number=1)
+    for number in (1, 2, 3):
+        assert "Picture of step 1" in you.get("scene", learner="a", exercise=NAME, number=number)
     assert "own-name" in you.get("sheets")

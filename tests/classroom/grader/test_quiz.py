@@ -37,7 +37,7 @@ def test_questions_are_about_the_graded_work_and_their_scenes_come_later(templat
     assert (first.borrowed, first.scenes) == ([], [Scene()])
 
     (later,) = made(template, tmp_path, HandIn(NAME, "a", 7, "own", items=first.items), with_scenes=True)
-    assert later.items == first.items and later.scenes[0].steps[-1].picture.startswith("<svg")
+    assert later.items == first.items and later.scenes[0].steps[-1].dark.startswith("<svg")
 
 
 @pytest.mark.thorough
@@ -101,5 +101,5 @@ def test_only_a_question_that_a_page_can_show_leaves_the_jail(part, fields):
 
 
 def test_a_scene_is_bounded():
-    step = {"text": "", "reason": "", "picture": ""}
+    step = {"text": "", "reason": "", "light": "", "dark": ""}
     assert read_scene({"steps": [step] * 40}) and read_scene({"steps": [step] * 41}) is read_scene("a text") is None

@@ -20,6 +20,7 @@ from k8slab.course.project.files import ANSWER
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.explanations.walkthrough import without_hashes
 from k8slab.explain.views.explanations.why import WhyDisplay
+from k8slab.notebook.lab.desired_state import Start, declared_on
 from k8slab.notebook.lab.quiz.questions import Question, ask
 
 
@@ -43,6 +44,9 @@ def _questions(order: QuizOrder) -> Iterator[Question]:
         done = since(evidence.scenario, journal) if evidence.scenario else None
         # The first of those entries is the scenario's last one.
         start = len(journal) - len(done) + 1 if done else 0
+        # A notebook's lab has the later state of its manifest. With files, the journal is only the exercise's set-up.
+        if evidence.supply is None and declared_on(lab, [], Start(start)):
+            manifest = ""
     elif manifest:
         is_project = ANSWER in evidence.answers
         lab = shop.empty(case).lab if is_project else case.prepared() if evidence.scenario else case.lab()
@@ -72,7 +76,10 @@ def _scene(question: Question) -> Scene:
             entries, outcome = list(shown), shown.outcome.text if shown.outcome else ""
         entries, count = without_hashes(entries), min(len(entries), MAX_STEPS)
         indexes = [at * (len(entries) - 1) // max(count - 1, 1) for at in range(count)]
-        steps = [Step(entries[at].text, entries[at].reason, str(shown.scene(at, theme="auto"))) for at in indexes]
+        steps = []
+        for at in indexes:
+            light, dark = str(shown.scene(at, theme="light")), str(shown.scene(at, theme="dark"))
+            steps.append(Step(entries[at].text, entries[at].reason, light, dark))
     except Exception:
         # A mistake in a picture must not lose the question.
         return Scene()

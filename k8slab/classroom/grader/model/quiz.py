@@ -24,11 +24,12 @@ T = TypeVar("T")
 
 
 class Step(msgspec.Struct):
-    """A step of a scene. ``picture`` is an SVG image, which a page must show only in an `img` element."""
+    """A step of a scene. Its pictures are SVG images for both themes, which a page may show only as `img`."""
 
     text: str
     reason: str
-    picture: str
+    light: str
+    dark: str
 
 
 class Scene(msgspec.Struct):
