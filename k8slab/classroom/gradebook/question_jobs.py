@@ -21,7 +21,7 @@ from k8slab.errors import K8sLabError
 NO_WORK = "nothing was handed in"
 UNUSABLE = "the grader could not use the hand-in"
 NOT_KEPT = "the gradebook has the result of the hand-in, but not its objects"
-TOO_FEW = "the hand-in gives too few questions"
+TOO_FEW = "the lab could make too few questions about the hand-in"
 OTHER_KINDS = "the hand-in does not give every kind of question that the class gets"
 
 
