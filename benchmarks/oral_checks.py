@@ -42,7 +42,8 @@ def figures(count: int = COUNT) -> Iterator[Figure]:
     if len(sets) != count or any(len(one.ideas) != 3 for one in sets):
         raise RuntimeError("a hand-in has not got three questions")
     yield Figure(f"three questions about each of {count} different hand-ins", wall, "s", "the target is 600 s")
-    yield Figure("the questions about one hand-in, with its share of the start-up", cpu / count, "s CPU")
+    allowed = "200 hand-ins in ten minutes on two cores allow 6 s CPU"
+    yield Figure("the questions about one hand-in, with its share of the start-up", cpu / count, "s CPU", allowed)
     detail("hand-ins that needed the reference solution", sum(bool(one.borrowed) for one in sets))
 
 
