@@ -56,7 +56,6 @@ class QuizView(Quiz, Embeddable, ipywidgets.VBox, metaclass=SequenceWithTraits):
         count: The most questions to take.
         title: Replaces the heading's words "about your own solution".
         on_answer: Called once for each question with that question, the reply, and whether the reply is right.
-        on_finish: Called when the learner has left the last question, or if there is none.
 
     Attributes:
         replies (list): The replies so far. That of a repair is the changed line, or None if the learner gave up.
@@ -71,12 +70,11 @@ class QuizView(Quiz, Embeddable, ipywidgets.VBox, metaclass=SequenceWithTraits):
         *,
         title: str = "",
         on_answer: Callable[[Any, Reply | None, bool], object] | None = None,
-        on_finish: Callable[[], object] | None = None,
         **traits: Any,
     ) -> None:
         checked_traits(type(self), traits)
         Quiz.__init__(self, questions, count)
-        self._title, self._on_answer, self._on_finish = title, on_answer, on_finish
+        self._title, self._on_answer = title, on_answer
         self.replies: list[Reply | None] = []
         #: The index of the question that is shown. It equals the number of questions at the end.
         self._index = 0
@@ -108,27 +106,17 @@ class QuizView(Quiz, Embeddable, ipywidgets.VBox, metaclass=SequenceWithTraits):
     def _act(self, verb: str, text: str, index: int) -> Message:
         is_answered = 0 <= index < len(self.replies)
         if verb == "start":
-            self._prepare()
+            # If the question that is due exists, the next one is made while the learner reads.
+            self._has(min(len(self._made), self._index + 1) + 1)
         elif verb == "watch" and is_answered:
             return {"walkthrough": self._scene(self[index])}
         elif verb == "next" and is_answered and index == self._index:
             self._index += 1
-            self._draw()
-            self._finish_if_over()
+            self._draw()  # The progress bar shows if the next question is not made yet.
+            self._has(self._index + 1)
         elif index == self._index < len(self._made) and not is_answered:
             return self._reply(verb, text, self[index])
         return {}
-
-    def _prepare(self) -> None:
-        """Make the question that is due, or else the next one, while the learner reads."""
-        if self._index < len(self._made):
-            self._has(self._index + 2)
-        elif not self._is_over:
-            self._finish_if_over()
-
-    def _finish_if_over(self) -> None:
-        if not self._has(self._index + 1) and self._on_finish is not None:
-            self._on_finish()
 
     @property
     def _is_over(self) -> bool:
@@ -191,11 +179,9 @@ class QuizView(Quiz, Embeddable, ipywidgets.VBox, metaclass=SequenceWithTraits):
         index, title = self._index, self._title or _("Questions about your own solution")
         if self._is_over and not self.replies:
             return pages.empty_page(title, self._shortfall())
-        if self._is_over and self._wanted_count > 1:
+        if self._is_over:
             answered = [(one.item, reply) for one, reply in zip(self._made, self.replies, strict=False)]
             return pages.summary_page(title, answered, self._shortfall())
-        if self._is_over:
-            return pages.verdict_page(self._heading(), 1, self._made[0].item, self.replies[0], "")
         if index == len(self._made):
             return pages.waiting_page(self._heading())
         item = self._made[index].item
@@ -214,9 +200,7 @@ class QuizView(Quiz, Embeddable, ipywidgets.VBox, metaclass=SequenceWithTraits):
     def _next_label(self) -> str:
         if self._index + 1 < self._expected:
             return _("Next question")
-        if self._wanted_count > 1:
-            return _("See the summary")
-        return _("Continue") if self._on_finish else ""
+        return _("See the summary") if self._wanted_count > 1 else ""
 
     def _fill(self) -> None:
         card = self._card = _Card(layout=ipywidgets.Layout(margin="0"))

@@ -75,15 +75,14 @@ def test_a_question_takes_one_valid_reply_and_an_old_button_does_nothing(lab):
 
 
 def test_the_summary_has_the_score_and_says_that_there_were_fewer_questions(lab):
-    finished = []
-    page = Page(written(lab, "choice", "line"), title="Mine <1>", on_finish=lambda: finished.append(True))
+    page = Page(written(lab, "choice", "line"), title="Mine <1>")
     for verb, text in (("start", ""), ("answer", "A new `Pod`"), ("next", ""), ("start", ""), ("answer", "9")):
         page.press(verb, text)
     assert "Mine &lt;1&gt; · Question 2 of 2" in page.card.page and "See the summary" in page.card.page
     for verb in ("next", "next", "start"):
         page.press(verb)
-    assert "You answered 1 of 2 right." in page.card.page and "only 2 questions" in page.card.page
-    assert finished == [True] and page.view.replies == ["A new `Pod`", 9]
+    assert "You answered 1 of 2 right." in page.card.page and "only 2 of 4 questions" in page.card.page
+    assert page.view.replies == ["A new `Pod`", 9]
 
 
 def test_a_single_question_has_no_number_and_no_next_button(lab):

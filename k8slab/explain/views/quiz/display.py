@@ -7,7 +7,7 @@ from itertools import islice
 from threading import RLock  # noqa: TID251
 from typing import Any, Protocol, overload
 
-from k8slab.base.i18n import _, ngettext, translate_engine
+from k8slab.base.i18n import _, translate_engine
 from k8slab.errors import K8sLabError
 from k8slab.explain.quiz.model import Item, Reply
 from k8slab.explain.views.drawing.panel import heading, line, panel
@@ -83,12 +83,9 @@ class Quiz(Sequence[Question]):
         if self._refusal or count == self._wanted_count:
             return self._refusal
         if not count:
-            return _("These objects give no question with a certain answer. Try a Deployment with a Service.")
-        return ngettext(
-            "These objects give only {n} question with a certain answer.",
-            "These objects give only {n} questions with a certain answer.",
-            count,
-        ).format(n=count)
+            return _("The lab could make no question about these objects. Try a Deployment with a Service.")
+        text = _("The lab could make only {count} of {wanted} questions about these objects.")
+        return text.format(count=count, wanted=self._wanted_count)
 
     @overload
     def __getitem__(self, index: int) -> Question: ...

@@ -14,7 +14,7 @@ from k8slab.explain.views.quiz.prompt import prompt_html, sentences_html
 
 def waiting_page(title: str) -> str:
     """Return the page that is shown while a question is made."""
-    text = _("The lab is trying experiments on a copy of your cluster to make a question…")
+    text = _("The lab is running experiments with your objects to make a question…")
     return _title(title) + div(
         "quiz-waiting", f'<progress aria-label="{esc(text)}"></progress>', span("quiz-why", text)
     )
@@ -25,7 +25,7 @@ def question_page(title: str, number: int, prompt: Prompt) -> str:
     if prompt.kind != "repair":
         buttons = div("quiz-buttons", _button(_("Check"), "answer", number, is_main=True))
         return _title(title) + prompt_html(prompt, name="reply", beside=buttons)
-    advice = _("The terminal below works on a copy of your cluster. The listing shows your manifest before the change.")
+    advice = _("The terminal below works on that cluster, not on yours. The listing has the lines before the change.")
     check, give_up = _button(_("Check"), "check", number, is_main=True), _button(_("Show the line"), "give-up", number)
     beside = line("quiz-label", advice) + div("quiz-buttons", check, give_up)
     return _title(title) + div("quiz-repair", prompt_html(prompt, beside=beside))

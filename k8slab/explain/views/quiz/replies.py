@@ -40,7 +40,7 @@ def tolerance_text(prompt: Prompt, key: Key) -> str:
     if prompt.form == "line" and len(others) > 1:
         lines = _ranges({one for one in (key.answer, *key.also) if isinstance(one, int)})
         return _("Any of these lines is right: {lines}.").format(lines=lines)
-    return _("Also right: {answers}.").format(answers=_(", ").join(others)) if others else ""
+    return _("Also right: {answers}.").format(answers=", ".join(others)) if others else ""
 
 
 def _ranges(numbers: set[int]) -> str:
