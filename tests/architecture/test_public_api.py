@@ -22,7 +22,7 @@ IMPORT = re.compile(r"^(?:>>> | *)(?:from (k8slab[\w.]*) import (\([^)]*\)|.*)|i
 RETURNED = {
     "Adapter", "AuditLog", "Change", "ChaosReport", "Console", "Display", "Entry", "Etcd", "Faults", "History",
     "Machine", "ObjectChange", "Observation", "Output", "Registry", "Snapshot", "StressReport", "Sweep", "Traffic",
-    "Cause", "WalkthroughDisplay", "WhyDisplay",
+    "Cause", "Quiz", "WalkthroughDisplay", "WhyDisplay",
 }  # fmt: skip
 
 
