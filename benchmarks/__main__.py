@@ -20,7 +20,7 @@ HELPERS = {"__main__", "fresh_clone", "homework", "measure", "httpload", "keys",
 PUBLISHED = (
     "control_plane startup scale network keeping real_cluster diagnosis stress chaos chaos_release practice serve map "
     "view playing terminal next_lesson checkpoints site_start replay grading gradebook hub scheduler lab_start "
-    "make_lab make_demo video walkthrough what_if why propose oral_checks"
+    "make_lab make_demo video walkthrough what_if why propose quiz oral_checks"
 ).split()
 MODULES = [module.name for module in pkgutil.iter_modules(benchmarks.__path__) if module.name not in HELPERS]
 

@@ -13,8 +13,8 @@ from k8slab.explain.hints.commands import hint_line, without_backticks
 from k8slab.explain.hints.manifest import for_rejection
 from k8slab.explain.hints.yaml_errors import pointed
 from k8slab.explain.hints.yaml_syntax import command_line
+from k8slab.notebook.desired_state import YamlCell
 from k8slab.notebook.lab import Lab, Output
-from k8slab.notebook.lab.desired_state import YamlCell
 
 COMMAND_IN_YAML = N_("error: line {line}: a YAML cell cannot contain commands. Move this line to a cell of its own.")
 #: kubectl's error for one object, up to the next one.

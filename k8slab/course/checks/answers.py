@@ -1,7 +1,7 @@
 """The manifest that a notebook submits as the answer to an exercise.
 
 An answer whose name ends in ``manifest`` is the variable of that name, unless it is blank. Otherwise it is the desired
-state on ``lab`` (``desired_state.py``) without earlier attempts (``earlier_attempts.py``). Public checks,
+state on ``lab`` (``notebook/desired_state.py``) without earlier attempts (``earlier_attempts.py``). Public checks,
 ``rehearse()`` and the grader all call ``answer_in``.
 """
 
@@ -17,7 +17,7 @@ from k8slab.course.checks.left_out import LeftOut, Part, Reason, joined
 from k8slab.explain.hints.manifest import field as field
 from k8slab.explain.hints.manifest import objects_in as objects_in
 from k8slab.kube.api import codec, documents
-from k8slab.notebook.lab.desired_state import AnswerRun, Declared, Key, Start, YamlCell, declared_on
+from k8slab.notebook.desired_state import AnswerRun, Declared, Key, Start, YamlCell, declared_on
 
 #: The name under which a notebook's namespace holds its ``YamlCells``.
 VARIABLE = "_k8slab_yaml_cells"

@@ -9,7 +9,7 @@ from typing import Any
 
 from k8slab.course.checks.left_out import Reason
 from k8slab.explain.hints.manifest import field
-from k8slab.notebook.lab.desired_state import Declared
+from k8slab.notebook.desired_state import Declared
 
 Dropped = dict[Declared, tuple[Reason, list[Declared]]]
 

@@ -10,7 +10,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from k8slab.base.i18n import N_
-from k8slab.notebook.lab.desired_state import Key
+from k8slab.notebook.desired_state import Key
 
 #: The API server rejects an object whose namespace or definition is missing, and a Pod whose ServiceAccount is.
 _ORDER = {"Namespace": -1, "CustomResourceDefinition": -1, "Pod": 1}

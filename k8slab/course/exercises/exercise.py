@@ -46,7 +46,7 @@ from k8slab.course.structure.content import find, has_author_copy, nearest
 from k8slab.course.structure.release import object_cells, read_exercise
 from k8slab.course.structure.steps import step_after
 from k8slab.course_files.marked_cells import ReleaseError
-from k8slab.notebook.lab.desired_state import Start
+from k8slab.notebook.desired_state import Start
 
 if TYPE_CHECKING:
     from k8slab.course.exercises.hand_in import HandIn

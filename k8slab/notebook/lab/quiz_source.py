@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, SupportsIndex
 
-from k8slab.notebook.lab.desired_state import Start, declared_on
+from k8slab.notebook.desired_state import Start, declared_on
 from k8slab.notebook.lab.naming import CommandError
 from k8slab.notebook.lab.quiz.questions import Question, ask
 

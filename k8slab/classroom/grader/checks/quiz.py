@@ -20,7 +20,7 @@ from k8slab.course.project.files import ANSWER
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.explanations.walkthrough import without_hashes
 from k8slab.explain.views.explanations.why import WhyDisplay
-from k8slab.notebook.lab.desired_state import Start, declared_on
+from k8slab.notebook.desired_state import Start, declared_on
 from k8slab.notebook.lab.quiz.questions import Question, ask
 
 

@@ -30,8 +30,8 @@ from k8slab.course_files import marked_cells
 from k8slab.course_files.learner_files import REQUIREMENTS
 from k8slab.engine.cluster.cluster import enter_recorded
 from k8slab.errors import K8sLabError
+from k8slab.notebook.desired_state import Key, Start, declared_on
 from k8slab.notebook.lab import Lab
-from k8slab.notebook.lab.desired_state import Key, Start, declared_on
 
 #: The seconds of CPU time for the solution, as in grading.
 TIMEOUT = 60

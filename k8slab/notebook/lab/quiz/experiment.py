@@ -99,6 +99,7 @@ class Experiment:
         addon: the name of an add-on that the cluster needs, or "".
         held: the objects that `run` applies itself.
         faults: the changes that a learner can find with kubectl and undo.
+        healthy: the result that the manifests must give without a fault, or None if ready Pods are enough.
         obvious: the results that anybody would guess, which nobody is asked to predict.
         expected: the result on which the questions of the `causes` rest, if they state it themselves.
         waits: whether all Pods must be ready before the run.
@@ -121,6 +122,7 @@ class Experiment:
     changes: Sequence[Change] = ()
     causes: Sequence[Cause] = ()
     faults: Sequence[Change] = ()
+    healthy: Reply | None = None
     obvious: Sequence[Reply] = ()
     expected: Reply | None = None
     waits: bool = True

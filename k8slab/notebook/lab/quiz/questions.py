@@ -243,7 +243,10 @@ class _Maker:
         edit = listing.edit_to(Listing(changed, experiment.shown))
         if (edit.removed, len(edit.added)) != (1, 1):
             raise Unfair("the fault is not one changed line")
-        result = self._run(experiment, manifests).result
+        original, result = self._run(experiment, manifests)
+        original.await_ready(key for key in experiment.shown if key.kind in LONG_RUNNING)
+        if experiment.healthy not in (None, result.value):
+            raise Unfair("the manifests do not work without the fault either")
         broken = self._started(experiment, changed)
         since = broken.since if not experiment.waits else 0.0
         # The learner gets the cluster as it is when the symptom shows.
@@ -267,7 +270,7 @@ class _Maker:
         return Question(item, broken.lab, since, experiment, manifests, result)
 
     def _started(self, experiment: Experiment, manifests: Manifests, number: int = 0) -> Trial:
-        labels = {name: value for key in manifests for name, value in self.work.node_labels(key).items()}
+        labels = self.work.labels_for(manifests)
         trial = Trial(self.clusters.new(self.rng.getrandbits(32), experiment.addon), manifests, labels)
         if number:
             # Only the first run is shown, so the others need no charts.

@@ -12,7 +12,7 @@ from k8slab.base.sim.clock import SECOND
 from k8slab.engine.cluster.cluster import enter
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.fields import condition, field
-from k8slab.explain.analysis.graph import Key
+from k8slab.explain.analysis.graph import POD_SPECS, Key
 from k8slab.explain.analysis.template import is_ready
 from k8slab.explain.analysis.workloads import is_recovered, pods_of
 from k8slab.explain.chaos.forks import workload_graph
@@ -22,6 +22,7 @@ from k8slab.programs.containers.catalog import facts_of
 from k8slab.programs.containers.placeholders import is_placeholder_image, known_image
 
 if TYPE_CHECKING:
+    from k8slab.base.sim.journal import Entry
     from k8slab.notebook.lab.lab import Lab
 
 WORKERS = ("worker-1", "worker-2", "worker-3")
@@ -53,20 +54,27 @@ class Clusters:
 
     def _built(self, addon: str) -> Lab:
         lab = self._class(workers=len(WORKERS), **self._setup)
-        for entry in self._images:
-            # An image that was loaded onto a node that this cluster lacks leaves its Pods unready, which is noticed.
-            with suppress(K8sLabError, KeyError):
-                enter(lab.cluster, entry._replace(time=lab.cluster.clock.now))
+        add_images(lab, self._images)
         if addon:
             lab.install(addon, echo=False)
         return lab
 
 
+def add_images(lab: Lab, entries: Iterable[Entry]) -> None:
+    """Repeat the inputs of a journal that make images. Every worker gets an image that was loaded onto nodes."""
+    for entry in entries:
+        data = entry.data | {"nodes": list(WORKERS)} if entry.data.get("verb") == "load" else entry.data
+        # An image that was built on a node that this cluster lacks leaves its Pods unready, which is noticed.
+        with suppress(K8sLabError, KeyError):
+            enter(lab.cluster, entry._replace(time=lab.cluster.clock.now, data=data))
+
+
 class Trial:
     """A cluster with the manifests of an experiment, and the means to act on it."""
 
-    def __init__(self, lab: Lab, manifests: Manifests, node_labels: dict[str, str] | None = None) -> None:
-        self.lab, self._node_labels = lab, node_labels
+    def __init__(self, lab: Lab, manifests: Manifests, node_labels: dict[str, str | None] | None = None) -> None:
+        """Take a cluster. A node label without a value gets another value on each node."""
+        self.lab, self._node_labels = lab, node_labels or {}
         self.manifests = deepcopy(manifests)
         #: The lab time in seconds at which the part begins that the question is about.
         self.since = lab.now
@@ -111,9 +119,10 @@ class Trial:
         return result
 
     def label_nodes(self) -> None:
-        """Give every worker the labels that the user's manifests select, so that their Pods find room."""
+        """Give every worker the labels that the user's manifests need, so that their Pods find room."""
         for node in WORKERS if self._node_labels else ():
-            self.lab.client.patch("nodes", node, {"metadata": {"labels": self._node_labels}})
+            labels = {name: node if value is None else value for name, value in self._node_labels.items()}
+            self.lab.client.patch("nodes", node, {"metadata": {"labels": labels}})
 
     def _cordon(self, nodes: Iterable[str], is_cordoned: bool) -> None:
         for node in nodes:
@@ -125,6 +134,12 @@ class Trial:
             self.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels or {}}})
             # A Pod needs the namespace's ServiceAccount.
             self.advance(1)
+
+    def replace_programs(self, key: Key, script: str) -> None:
+        """Let a manifest's Pods run a script in place of their own programs."""
+        spec = field(self.manifests[key], POD_SPECS[key.kind])
+        spec["containers"] = [{"name": spec["containers"][0]["name"], "image": TOOLS, "command": ["sh", "-c", script]}]
+        spec.pop("initContainers", None)
 
     def create(self, manifest: Manifest) -> Any:
         """Create an object."""

@@ -16,7 +16,7 @@ from k8slab.explain.hints.manifest import objects_in
 from k8slab.kube.api import codec
 from k8slab.kube.rules.defaults import set_defaults
 from k8slab.kube.rules.validation import validate_create
-from k8slab.notebook.lab.desired_state import Start, declared_on
+from k8slab.notebook.desired_state import Start, declared_on
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
@@ -29,8 +29,10 @@ SCALABLE = ("Deployment", "StatefulSet", "ReplicaSet")
 LONG_RUNNING = (*SCALABLE, "DaemonSet", "Pod")
 #: The objects in these namespaces belong to the cluster or to an add-on.
 _SYSTEM = ("kube-system", "kube-public", *CONTROLLERS)
+_SYSTEM_GROUPS = (".k8s.io", *(f".{name}.io" for name in CONTROLLERS))
 _ROUTING = ("Ingress", "HTTPRoute", "Gateway")
 NODE_TERMS = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms"
+APART = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution"
 _BUILT_IN_LABELS = ("kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch")
 #: kubectl's generators write these fields without a value.
 _FILLERS = ("resources", "strategy", "metadata", "annotations")
@@ -56,6 +58,8 @@ class Work:
     def _add(self, key: Key, body: Manifest, is_own: bool) -> None:
         subjects = (namespace for _path, namespace in matches(body, "subjects[].namespace"))
         if key.namespace in _SYSTEM or key.name in _SYSTEM or any(one in _SYSTEM for one in subjects):
+            return
+        if key.kind == "CustomResourceDefinition" and key.name.endswith(_SYSTEM_GROUPS):
             return
         body = _without_fillers(body)
         body.pop("status", None)
@@ -95,6 +99,19 @@ class Work:
             if one.get("operator") in ("In", "Exists"):
                 labels[one.get("key")] = field(one, "values[0]", "true")
         return {name: value for name, value in labels.items() if name not in _BUILT_IN_LABELS}
+
+    def topology_keys(self, key: Key) -> list[str]:
+        """List the node labels over whose values a workload must spread its Pods, apart from the built-in ones."""
+        spec = self.pod_spec(key) if key.kind in POD_SPECS else {}
+        patterns = (f"{APART}[].topologyKey", "topologySpreadConstraints[].topologyKey")
+        return [name for one in patterns for _path, name in matches(spec, one) if name not in _BUILT_IN_LABELS]
+
+    def labels_for(self, keys: Iterable[Key]) -> dict[str, str | None]:
+        """Return the node labels that some workloads need. The value None stands for one that differs by node."""
+        labels: dict[str, str | None] = {}
+        for key in keys:
+            labels = dict.fromkeys(self.topology_keys(key)) | labels | self.node_labels(key)
+        return labels
 
     def selected(self, namespace: str, labels: Mapping[str, str]) -> list[Key]:
         """List the long-running workloads whose Pods have some labels."""

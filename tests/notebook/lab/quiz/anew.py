@@ -1,11 +1,10 @@
 """The confirmation of a question's answer on a lab that is built anew from the question's own text."""
 
 from k8slab import Lab
-from k8slab.engine.cluster.cluster import enter
 from k8slab.explain.analysis.graph import Key
 from k8slab.explain.analysis.secret_masking import MASK
 from k8slab.kube.api import codec
-from k8slab.notebook.lab.quiz.trial import Trial
+from k8slab.notebook.lab.quiz.trial import Trial, add_images
 from k8slab.notebook.lab.quiz.work import Work
 
 
@@ -20,9 +19,7 @@ def listed(prompt):
 def measured_anew(question, source, seed):
     """Run a question's experiment on a lab that is no fork, with another seed and the images of the lab `source`."""
     experiment, lab = question.experiment, Lab(workers=3, seed=seed)
-    for entry in source.cluster.journal.entries:
-        if entry.kind == "image" and "node" not in entry.data:
-            enter(lab.cluster, entry._replace(time=lab.cluster.clock.now))
+    add_images(lab, (one for one in source.cluster.journal.entries if one.kind == "image"))
     if experiment.addon:
         lab.install(experiment.addon, echo=False)
     work = Work(lab)
@@ -31,7 +28,6 @@ def measured_anew(question, source, seed):
         if MASK not in str(body):
             body["metadata"] |= {"namespace": key.namespace} if key.namespace else {}
             work.manifests[Key(*key)] = body
-    labels = {name: value for key in work.manifests for name, value in work.node_labels(key).items()}
-    trial = Trial(lab, work.manifests, labels)
+    trial = Trial(lab, work.manifests, work.labels_for(work.manifests))
     trial.start(experiment)
     return trial.measure(experiment).value

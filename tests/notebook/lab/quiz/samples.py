@@ -60,6 +60,7 @@ SAMPLES = {
         "spec: {maxReplicas: 20, targetCPUUtilizationPercentage: 50,\n"
         "  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: shop}}",
     ),
+    "Restarts": manifest("v1", "Pod", f"spec: {_SLEEPING}"),
     "Jobs": manifest("batch/v1", "Job", f"spec: {{backoffLimit: 2, template: {{spec: {_SLEEPING}}}}}"),
     "CronJobs": manifest(
         "batch/v1",

@@ -12,9 +12,9 @@ from typing import Any
 
 from k8slab.base.sim.clock import SECOND
 from k8slab.explain.analysis.fields import condition, field
-from k8slab.explain.analysis.graph import POD_SPECS, Key
+from k8slab.explain.analysis.graph import Key
 from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair, at
-from k8slab.notebook.lab.quiz.trial import TOOLS, Trial
+from k8slab.notebook.lab.quiz.trial import Trial
 from k8slab.notebook.lab.quiz.work import Work
 
 _JOBS, _CRON_JOBS = "Jobs", "CronJobs"
@@ -25,11 +25,8 @@ _SPANS, _MAX_JOBS = (10, 30, 60, 180, 360, 720, 1440, 2880), 12
 _SPECIAL = ("suspend", "podFailurePolicy", "successPolicy", "backoffLimitPerIndex", "managedBy")
 
 
-def _run_script(key: Key, script: str, trial: Trial) -> None:
-    """Let a workload's Pods run a script in place of their own programs."""
-    spec = field(trial.manifests[key], POD_SPECS[key.kind])
-    spec["containers"] = [{"name": spec["containers"][0]["name"], "image": TOOLS, "command": ["sh", "-c", script]}]
-    spec.pop("initContainers", None)
+def _running(key: Key, script: str, trial: Trial) -> None:
+    trial.replace_programs(key, script)
 
 
 def _created(trial: Trial, kind: str) -> list[Any]:
@@ -51,7 +48,7 @@ def of_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             "How many Pods does the Job create before it gives up?",
             "The number of Pods that the Job creates before it gives up is {value}.",
             partial(_attempts, key),
-            prepare=partial(_run_script, key, "exit 1"),
+            prepare=partial(_running, key, "exit 1"),
             changes=changes,
             causes=[Cause("Which line sets that number?", rng.choice(changes))],
         )
@@ -64,7 +61,7 @@ def of_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         f"How many Pods has the Job created after {rounds * minutes - minutes // 2} minutes?",
         "",
         partial(_progress, key, minutes, rounds),
-        prepare=partial(_run_script, key, f"sleep {minutes * _MINUTE}"),
+        prepare=partial(_running, key, f"sleep {minutes * _MINUTE}"),
         changes=changes,
         obvious=[1],
     )
@@ -123,7 +120,7 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     minutes, start = rng.choice(spans), rng.randint(1, 58)
     common = partial(Experiment, _CRON_JOBS, [key], waits=False, held=[key], most=_MAX_JOBS)
     watch = partial(_watch, key, start, minutes)
-    succeeding = partial(_run_script, key, "true")
+    succeeding = partial(_running, key, "true")
     watched = f"You watch it for {minutes} minutes." if minutes < 180 else f"You watch it for {minutes // 60} hours."
     schedules = [
         "*/20 * * * *",
@@ -162,7 +159,7 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             "How many Jobs does it create?",
             "The number of Jobs that it creates is {value}.",
             partial(_overlapping, key, watch),
-            prepare=partial(_run_script, key, "sleep infinity"),
+            prepare=partial(_running, key, "sleep infinity"),
             changes=policies,
             causes=[Cause("Which line keeps it from creating more?", policies[0])],
             obvious=[0],

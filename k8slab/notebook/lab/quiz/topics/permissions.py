@@ -118,7 +118,7 @@ def of_binding(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             )
         )
     yield single(sentences=[who, *numbered([case(request)]), "It is allowed."], causes=causes, expected=1)
-    yield single(sentences=[who, *numbered([case(request)])], told="It is forbidden.", faults=faults, expected=1)
+    yield single(sentences=[who, *numbered([case(request)])], told="It is forbidden.", faults=faults, healthy=1)
 
 
 def _identity(subject: Manifest, namespace: str) -> tuple[list[str], str]:

@@ -37,13 +37,12 @@ _OTHER_HOST, _PORT = "other.example.org", 8080
 def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     """Request paths at and near those of the rules, and count the requests that reach one Service."""
     manifest, rules = work[key], [*rules_of(codec.from_dict(work[key], strict=False, unstructured=True))]
-    is_special = any(matches(manifest, "spec.rules[].filters")) or any(matches(manifest, "spec.rules[].backendRefs[1]"))
     # Annotations and the type `ImplementationSpecific` mean something else to each controller.
-    if is_special or field(manifest, "metadata.annotations") or field(manifest, "spec.defaultBackend") or not rules:
+    if field(manifest, "metadata.annotations") or any(one.type not in _STANDARD_TYPES for one in rules):
         return
-    if any(
-        one.type not in _STANDARD_TYPES or one.conditions or one.backend is None or "*" in one.host for one in rules
-    ):
+    is_split = any(matches(manifest, "spec.rules[].backendRefs[1]"))
+    rules = [one for one in rules if one.backend and not one.conditions and "*" not in one.host]
+    if is_split or not rules or field(manifest, "spec.defaultBackend"):
         return
     rule = rng.choice(rules)
     assert rule.backend is not None
@@ -72,10 +71,13 @@ def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     prefix = "Prefix" if key.kind == "Ingress" else "PathPrefix"
     changes = [Change(key, kind, "Exact" if rule.type != "Exact" else prefix), Change(key, path, f"{rule.prefix}/a")]
     common = partial(Experiment, IDEA, [key], told="", prepare=partial(_prepare, key), addon="traefik")
-    intro = "A controller serves it over HTTP, and its Services have ready Pods. A client requests this:"
+    intro = [
+        "A controller serves it over HTTP, and its Services have ready Pods.",
+        "A client sends these plain GET requests:",
+    ]
     question = f"How many of the requests reach the Service `{service}`?"
     yield common(
-        [intro, *numbered(cases)],
+        [*intro, *numbered(cases)],
         question,
         run=partial(_routed, cases),
         most=len(cases),
@@ -83,7 +85,7 @@ def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     )
     one = [case(host, rule.path if rule.type == "Exact" else f"{rule.prefix}/7")]
     cause = Cause("Which line has the path that matches it?", Change(key, path, "/elsewhere"))
-    yield common([intro, *numbered(one)], "", run=partial(_routed, one), causes=[cause], expected=1)
+    yield common([*intro, *numbered(one)], "", run=partial(_routed, one), causes=[cause], expected=1)
 
 
 def _prepare(key: Key, trial: Trial) -> None:

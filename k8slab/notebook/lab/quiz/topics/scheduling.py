@@ -16,10 +16,9 @@ from k8slab.kube.api import quantity
 from k8slab.kube.api.resources import pod_requests
 from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair, at, pairs
 from k8slab.notebook.lab.quiz.trial import WORKERS, Trial, tool_pod
-from k8slab.notebook.lab.quiz.work import NODE_TERMS, SCALABLE, Manifest, Work
+from k8slab.notebook.lab.quiz.work import APART, NODE_TERMS, SCALABLE, Manifest, Work
 
-_APART = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution"
-_HOST = "kubernetes.io/hostname"
+_HOST, _CONTROL_PLANE = "kubernetes.io/hostname", "control-plane-1"
 
 
 class _Node(NamedTuple):
@@ -47,18 +46,21 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     requests = [(path, one) for path, one in matches(spec, "containers[].resources.requests.cpu", f"{prefix}.")]
     requests = requests or list(matches(spec, "containers[].resources.limits.cpu", f"{prefix}."))
     cpu = sum(quantity.milli(one) for _path, one in requests)
-    rules = ("nodeSelector", "tolerations", NODE_TERMS, _APART, "topologySpreadConstraints")
+    rules = ("nodeSelector", "tolerations", NODE_TERMS, APART, "topologySpreadConstraints")
     has_rules = any(field(spec, one) for one in rules) or any(matches(spec, "containers[].ports[].hostPort"))
     has_claims = any(matches(spec, "volumes[].persistentVolumeClaim")) or field(work[key], "spec.volumeClaimTemplates")
     if has_claims or spec.get("nodeName") or spec.get("schedulerName") or cpu > 2000:
         return
-    if not (cpu or has_rules or key.kind == "DaemonSet"):
+    is_daemon = key.kind == "DaemonSet"
+    if not (cpu or has_rules or is_daemon):
         return
-    nodes = _nodes(work, key, rng, cpu if key.kind != "DaemonSet" else 0)
+    nodes = _nodes(work, key, rng, cpu if not is_daemon else 0)
     sentences = ["The cluster has three workers, and no Pod may use its control plane node."]
+    if is_daemon:
+        sentences = ["The cluster has three workers and a control plane node, which kubeadm has labelled and tainted."]
     for node in nodes:
         sentences += node.sentences()
-    count = 1 if key.kind == "DaemonSet" else rng.randint(6, 12)
+    count = 1 if is_daemon else rng.randint(6, 12)
     if key.kind == "Pod":
         sentences.append(f"You create {count} such Pods, with different names.")
 
@@ -66,13 +68,13 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     changes, causes = [], []
     for path, value in requests:
         changes += [Change(key, at(path), f"{quantity.milli(value) * factor // 2}m") for factor in (1, 3, 4)]
-    for name in ("nodeSelector", "tolerations", NODE_TERMS.rpartition(".")[0], _APART):
+    for name in ("nodeSelector", "tolerations", NODE_TERMS.rpartition(".")[0], APART):
         if field(spec, name):
             changes.append(Change(key, at(f"{prefix}.{name}"), None))
     for path, _one in matches(spec, "topologySpreadConstraints[]", f"{prefix}."):
         changes += [Change(key, at(f"{path}.maxSkew"), value) for value in (1, 2, 3)]
         changes.append(Change(key, at(f"{path}.whenUnsatisfiable"), "ScheduleAnyway"))
-    for path, _one in matches(spec, f"{_APART}[]", f"{prefix}."):
+    for path, _one in matches(spec, f"{APART}[]", f"{prefix}."):
         changes.append(Change(key, at(f"{path}.topologyKey"), _HOST))
     for path, one in matches(spec, "tolerations[]", f"{prefix}."):
         changes.append(
@@ -82,7 +84,7 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     limiting += [
         (key, at(path)) for path, _one in (*requests, *matches(spec, "containers[].ports[].hostPort", f"{prefix}."))
     ]
-    for _key, place in limiting if key.kind != "DaemonSet" else ():
+    for _key, place in limiting if not is_daemon else ():
         loosened = Change(key, place, "1m" if place[-1] == "cpu" else None)
         causes.append(
             Cause(
@@ -91,19 +93,24 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
                 limiting,
             )
         )
+    if is_daemon:
+        tolerations, selector = (Change(key, at(f"{prefix}.{name}"), None) for name in ("tolerations", "nodeSelector"))
+        changes.append(Change(key, tolerations.path, [{"operator": "Exists"}]))
+        causes = [Cause("Name a line that lets a Pod onto a tainted node.", tolerations)]
+        causes.append(Cause("Name a line that keeps the Pods off some nodes by their labels.", selector))
     yield Experiment(
         "Scheduling",
         [key],
         sentences,
-        "How many of the Pods get a node?" if key.kind != "DaemonSet" else "How many Pods does the DaemonSet run?",
+        "How many of the Pods get a node?" if not is_daemon else "How many Pods does the DaemonSet run?",
         "The number of Pods that get a node is {value}.",
         partial(_placed, key, count),
-        most=count if key.kind != "DaemonSet" else len(WORKERS),
+        most=count if not is_daemon else len(WORKERS) + 1,
         replicas={key: count} if key.kind in SCALABLE else {},
-        prepare=partial(_prepare, nodes),
+        prepare=partial(_prepare, nodes, is_daemon),
         changes=changes,
         causes=causes,
-        obvious=[0, count] if key.kind != "DaemonSet" else [0, len(WORKERS)],
+        obvious=[0, count] if not is_daemon else [0],
         waits=False,
         places_pods=True,
     )
@@ -112,31 +119,30 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
 def _nodes(work: Work, key: Key, rng: Random, cpu: int) -> list[_Node]:
     """Draw the workers. The first one suits the workload."""
     spec, wanted = work.pod_spec(key), work.node_labels(key)
-    domains = [
-        name
-        for pattern in (f"{_APART}[]", "topologySpreadConstraints[]")
-        for _path, name in matches(spec, f"{pattern}.topologyKey")
-    ]
+    domains = work.topology_keys(key)
     tolerated = [one for one in spec.get("tolerations") or () if one.get("key") and "kubernetes.io/" not in one["key"]]
     taints = [
         {"key": one["key"], "value": one.get("value", ""), "effect": one.get("effect") or "NoSchedule"}
         for one in tolerated
     ]
-    foreign = {"key": "maintenance", "value": "true", "effect": "NoSchedule"}
+    foreign = {"key": "maintenance", "value": "true", "effect": rng.choice(("NoSchedule", "NoExecute"))}
+    if key.kind == "DaemonSet":
+        taints.append({"key": "slow", "value": "true", "effect": "PreferNoSchedule"})
     nodes = []
     for index, name in enumerate(rng.sample(WORKERS, len(WORKERS))):
         labels = {label: value if not index or rng.random() < 0.5 else "other" for label, value in wanted.items()}
-        labels |= {label: rng.choice(("a", "b")) for label in domains if label != _HOST and label not in labels}
-        taint = rng.choice([None, *taints, *taints, *([foreign] if index and (taints or not cpu) else [])])
+        labels |= {label: rng.choice(("a", "b")) for label in domains if label not in labels}
+        taint = rng.choice([None, *taints, *taints, *([foreign] * 2 if index and (taints or not cpu) else [])])
         # The rest is too small for another Pod, and far enough from both bounds to be plain.
         free = cpu * rng.randint(0 if index else 1, 3) + cpu * rng.randint(2, 8) // 10 if cpu else None
         nodes.append(_Node(name, labels, taint, free))
     return sorted(nodes, key=lambda one: one.name)
 
 
-def _prepare(nodes: list[_Node], trial: Trial) -> None:
+def _prepare(nodes: list[_Node], is_daemon: bool, trial: Trial) -> None:
     client = trial.lab.client
-    client.patch("nodes", "control-plane-1", {"spec": {"taints": [{"key": "reserved", "effect": "NoSchedule"}]}})
+    if not is_daemon:
+        client.patch("nodes", _CONTROL_PLANE, {"spec": {"taints": [{"key": "reserved", "effect": "NoSchedule"}]}})
     for node in nodes:
         if node.free is not None:
             pods = trial.lab.list("pods", "kube-system", fields=f"spec.nodeName={node.name}")
@@ -167,11 +173,12 @@ def _placed(key: Key, count: int, trial: Trial) -> Result:
     pods = [pod for one in keys for pod in trial.pods(one)]
     placed = [pod.spec.nodeName for pod in pods if pod.spec.nodeName]
     refusals = [condition_of(pod, "PodScheduled", "message") for pod in pods if not pod.spec.nodeName]
-    if any(name not in WORKERS for name in placed) or any("Insufficient memory" in one for one in refusals):
+    names = (*WORKERS, _CONTROL_PLANE) if key.kind == "DaemonSet" else WORKERS
+    if any(name not in names for name in placed) or any("Insufficient memory" in one for one in refusals):
         raise Unfair("the question describes neither the control plane node nor the memory")
     if key.kind != "DaemonSet" and not refusals and len(placed) != count:
         raise Unfair("some Pods were not created")
-    reasons = [f"The number of Pods on `{name}` is {placed.count(name)}." for name in WORKERS]
+    reasons = [f"The number of Pods on `{name}` is {placed.count(name)}." for name in names]
     if key.kind == "DaemonSet":
         reasons.append("A DaemonSet has one Pod on each node whose labels it selects and whose taints it tolerates.")
     elif refusals:

@@ -199,6 +199,7 @@ def of_connections(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         changes=changes,
         causes=[Cause("Which line decides the port on which the connection arrives in the Pod?", sending, named)],
         faults=[wrong_target, Change(key, at("spec.selector", label), f"{selector[label]}s")],
+        healthy=_ANSWERED,
         obvious=[_ANSWERED],
     )
 

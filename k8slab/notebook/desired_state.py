@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from k8slab.base.lazy import lazy_imports
 from k8slab.errors import K8sLabError
@@ -24,8 +24,9 @@ with lazy_imports(globals()):
 
 if TYPE_CHECKING:
     from k8slab.base.sim.journal import Entry
+    from k8slab.engine.cluster.cluster import Cluster
     from k8slab.kube.api.scheme import Resource
-    from k8slab.notebook.lab import Lab
+    from k8slab.kube.client.client import Client
 
 Object = dict[str, Any]
 #: These kinds describe one cluster, so they cannot be applied to another.
@@ -33,6 +34,16 @@ _LOCAL_KINDS = ("Node", "Event")
 _DIRECTIVES = ("$retainKeys", "$setElementOrder/", "$deleteFromPrimitiveList/")
 _METADATA = ("name", "namespace", "labels", "annotations", "finalizers", "ownerReferences")
 _ASSIGNED_ANNOTATIONS = ("kubectl.kubernetes.io/last-applied", "deployment.kubernetes.io/revision", "pv.kubernetes.io/")
+
+
+class Lab(Protocol):
+    """The part of a lab that is read. This module is outside `lab`, so that loading a check imports no engine."""
+
+    cluster: Cluster
+
+    @property
+    def client(self) -> Client:
+        """The administrator's client."""
 
 
 class Key(NamedTuple):
