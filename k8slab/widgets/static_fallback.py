@@ -20,7 +20,7 @@ QUIET = 2.0
 _CSS = (
     ".jp-OutputArea-child:has([%s])+"
     ".jp-OutputArea-child:not(:has(:is(.k8slab-view,.k8slab-members,.k8slab-terminal,.k8slab-dock-note,"
-    ".k8slab-browser,.k8slab-sweep,.k8slab-question):not([hidden]))){display:none}"
+    ".k8slab-browser,.k8slab-sweep,.k8slab-question,.k8slab-quiz-offer):not([hidden]))){display:none}"
 )
 
 

@@ -30,8 +30,8 @@ from k8slab.course.checks.answers import (
 from k8slab.course.checks.check import FILES, Check, Verdict, has_several_tasks, run_checks
 from k8slab.course.checks.left_out import best_answer
 from k8slab.course.checks.prepared import prepare, scenario_of, version_of
-from k8slab.course.exercises import answer_notes, help_log, markdown_answers, rehearsal
-from k8slab.course.exercises.assessment import KEY, assessment_of
+from k8slab.course.exercises import answer_notes, help_log, markdown_answers, rehearsal, solution_quiz
+from k8slab.course.exercises.assessment import KEY, assessment_of, sets_exam
 from k8slab.course.exercises.caller_variables import caller_variables, require_found
 from k8slab.course.exercises.cell_history import CellHistory, history_of
 from k8slab.course.exercises.check_files import has_checks, public_checks, requirements_in
@@ -143,6 +143,8 @@ class Exercise(Answerable):
         self._passed: set[str] = set()
         self._failed: list[str] = []  # in assessment mode, the names of the checks that failed last
         self._hints_given: set[str] = set()
+        #: The manifests that were checked last as strings, by answer name. They need not be on the learner's lab.
+        self._typed_manifests: dict[str, str] = {}
         self._progress = Progress(course_root(self.folder.resolve()) or course_root(Path.cwd()))
         self.diagnosed = self._progress.met(f"{name}/hints")
         self._assessment = assessment_of(self.folder)
@@ -251,7 +253,33 @@ class Exercise(Answerable):
         feedback.manifests = {name: text for name, text in written.items() if text and self.is_graded}
         if feedback.passed and (lab is not None or written):
             feedback.warning = self._removed_commands(with_yaml=lab is not None)
+        for name in filter(is_manifest_name, answers):
+            self._typed_manifests[name] = "" if name in blank else str(answers[name])
+        if self._may_offer_quiz(feedback):
+            self._offer_quiz(feedback, namespace.get("lab") if lab is None else lab, list(written.values()))
         return feedback
+
+    def _may_offer_quiz(self, feedback: Feedback) -> bool:
+        """Return whether a learner has now passed all checks, of work in which help is not limited."""
+        is_finished = feedback.passed and all(one.name in self._passed for one in self._checks)
+        return is_finished and solution_quiz.has_learner() and not self._assessment and not sets_exam(self.folder)
+
+    def _offer_quiz(self, feedback: Feedback, lab: object, derived: list[str]) -> None:
+        """Offer questions about the learner's objects, if there are any. `derived` has the manifests from cells."""
+        from k8slab.notebook.lab import Lab
+
+        typed = [text for text in self._typed_manifests.values() if text]
+        derived = [text for text in derived if text]
+        if isinstance(lab, Lab):
+            build = solution_quiz.on_fork(lab, self._quiz_start(lab), typed, derived)
+        else:
+            build = solution_quiz.on_new_lab(self._scenario(), CHECK_SEED, typed + derived)
+        if build is not None:
+            solution_quiz.SolutionQuiz(self.name, self._progress.root, build).offer_below(feedback)
+
+    def _quiz_start(self, lab: Lab) -> Start:
+        """Return the point in a lab's journal from which its objects are the learner's solution."""
+        return self._start_of(lab)
 
     def _cell_type_notes(self) -> list[str]:
         """Return notes on the answers that cannot run, because their cells are not code cells."""

@@ -22,6 +22,7 @@ from k8slab.course.records import results
 from k8slab.course.structure.content import find
 from k8slab.course.structure.steps import lesson_link
 from k8slab.course.structure.track_choice import chosen_track
+from k8slab.notebook.lab.desired_state import Start
 
 if TYPE_CHECKING:
     from k8slab.explain.walkthrough.questions import Subject
@@ -82,6 +83,17 @@ class Lesson(Exercise, ExperimentMethods):
         if self._hooks is not None and not self._is_stage:
             footer = _BEHIND if all(one.passed for one in verdicts) else _UNDO
         return super()._feedback(verdicts, footer, notes)
+
+    def _may_offer_quiz(self, feedback: Feedback) -> bool:
+        # A stage's solution is Python code, and its objects only try that code.
+        return not self._is_stage and super()._may_offer_quiz(feedback)
+
+    def _quiz_start(self, lab: Lab) -> Start:
+        # The objects from above the challenge are the lesson's examples.
+        checkpoint = self._hooks.navigator.before_challenge if self._hooks else None
+        if checkpoint is not None and checkpoint.lab is lab:
+            return Start(checkpoint.position, lab.namespace)
+        return super()._quiz_start(lab)
 
     def _run(
         self, checks: list[Check], answers: dict[str, Any], journal: Journal | None, lab: Lab | None = None

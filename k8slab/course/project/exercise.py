@@ -6,6 +6,7 @@ import hashlib
 import os
 import sys
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -17,10 +18,12 @@ from k8slab.course.exercises.exercise import CHECK_SEED, LATER, Exercise, _runs_
 from k8slab.course.exercises.feedback import Feedback
 from k8slab.course.exercises.rehearsal import CannotRehearse, saved_notebook
 from k8slab.course.exercises.running_shell import running_shell
+from k8slab.course.exercises.solution_quiz import SolutionQuiz
 from k8slab.course.exercises.stored_files import Store, cell_source
 from k8slab.course.project import experiments, files, shop, views
 from k8slab.course.project.files import ANSWER, CELL_ID, CODE, MILESTONES, Files, ProjectError
 from k8slab.course.project.progress import chaos_progress, run_with_progress
+from k8slab.course.records.missed_questions import Solution
 from k8slab.explain.hints.manifest import field, objects_in
 
 if TYPE_CHECKING:
@@ -217,6 +220,8 @@ class ProjectExercise(Exercise):
         feedback.header = views.scorecard(self._states(verdicts))
         if not is_stored and not self._solution and self._carried() != found:
             feedback.warning, feedback.manifests = PASTE, {ANSWER: cell_source(files.to_stored(found), CELL_ID)}
+        if self._may_offer_quiz(feedback):
+            SolutionQuiz(self.name, self._progress.root, partial(_solution_of, found)).offer_below(feedback)
         return feedback
 
     def _states(self, verdicts: list[Verdict]) -> list[bool | None]:
@@ -252,6 +257,15 @@ class ProjectExercise(Exercise):
     def _compare_with_session(self, answers: dict[str, Any], verdicts: list[Verdict]) -> tuple[list[str], set[str]]:
         # Only the files count, and `rehearse` has compared them.
         return [], set()
+
+
+def _solution_of(found: Files) -> Solution:
+    """Return a new cluster with the learner's files. The shop's code is given, so no question is about it."""
+    lab = shop.new_lab(CHECK_SEED)
+    shop.apply(lab, {name: text for name, text in found.items() if name == CODE})
+    start = len(lab.cluster.journal)
+    shop.apply(lab, {name: text for name, text in found.items() if name != CODE})
+    return Solution(lab, start)
 
 
 def _objects(found: Files) -> set[tuple[str, str, str]]:

@@ -18,7 +18,7 @@ from k8slab.course.review.items import TaskVariant, review_items
 from k8slab.course.review.schedule import DueItem
 from k8slab.course.review.session import ResultRow, Review, button, html, result_list
 from k8slab.course.review.stored_placement import StoredPlacement
-from k8slab.course_files.syllabus import OUTLINE, LessonEntry
+from k8slab.course_files.syllabus import OUTLINE, Entry, LessonEntry
 from k8slab.course_files.tracks import PLACEMENT_MINUTES
 from k8slab.notebook.lab import Lab
 
@@ -35,7 +35,7 @@ class Placement(Review):
     def __init__(self) -> None:
         self._deadline = 0.0
         #: Whether the learner can skip each lesson that this attempt has tested.
-        self._results: dict[LessonEntry, bool] = {}
+        self._results: dict[Entry, bool] = {}
         #: The lessons that are still to be tested, each with the number of its items.
         self._waiting: list[tuple[LessonEntry, int]] = []
         super().__init__()

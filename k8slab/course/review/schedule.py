@@ -12,18 +12,20 @@ from k8slab.base.i18n import _
 from k8slab.course.lessons.path import CoursePath
 from k8slab.course.lessons.questions import Question
 from k8slab.course.lessons.short_tasks import ShortTask
+from k8slab.course.records.missed_questions import MissedQuestions, card_name
 from k8slab.course.records.results import Records
 from k8slab.course.review.items import review_items
-from k8slab.course_files.syllabus import LessonEntry
+from k8slab.course.review.own_solution import MissedIdea
+from k8slab.course_files.syllabus import Entry
 from k8slab.errors import K8sLabError
 
 
 class DueItem(NamedTuple):
-    """A review item: its card's name, its lesson, and its definition."""
+    """A review item: its card's name, its lesson or exercise, and its definition."""
 
     name: str
-    lesson: LessonEntry
-    item: Question | ShortTask
+    lesson: Entry
+    item: Question | ShortTask | MissedIdea
 
 
 class Schedule:
@@ -33,14 +35,27 @@ class Schedule:
         self._root, self._records, self.now = root, Records(root), now
 
     def items(self) -> list[DueItem]:
-        """Return the items of the finished lessons of the chosen track, or of the whole course."""
-        return self._items
+        """Return the items of the track's or the course's finished lessons, and the missed ideas of own solutions."""
+        return [*self._lesson_items, *self._missed_ideas()]
 
     @cached_property
-    def _items(self) -> list[DueItem]:
+    def _path(self) -> CoursePath:
+        return CoursePath(self._root, self._root)
+
+    def _missed_ideas(self) -> list[DueItem]:
+        items = []
+        for step, solution in MissedQuestions(self._root).read().items():
+            if entry := self._path.course.entry(step):
+                items += [
+                    DueItem(card_name(step, one), entry, MissedIdea(step, one, solution)) for one in solution.missed
+                ]
+        return items
+
+    @cached_property
+    def _lesson_items(self) -> list[DueItem]:
         return [
             DueItem(f"{lesson.name}/{name}", lesson, item)
-            for lesson in CoursePath(self._root, self._root).finished()
+            for lesson in self._path.finished()
             for name, item in review_items(lesson.support).items()
         ]
 

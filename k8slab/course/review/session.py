@@ -2,32 +2,37 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
 from html import escape
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import ipywidgets
 
-from k8slab.base.i18n import _, ngettext
+from k8slab.base.i18n import _, ngettext, translate
 from k8slab.base.sim.seed import Streams
 from k8slab.course.exercises.running_shell import running_shell
 from k8slab.course.lessons.questions import Question
 from k8slab.course.lessons.short_tasks import TaskResult
 from k8slab.course.lessons.what_next import WhatNext
+from k8slab.course.records.missed_questions import MissedQuestions
 from k8slab.course.records.progress import course_root
 from k8slab.course.review.items import PredictionVariant, TaskVariant
+from k8slab.course.review.own_solution import MissedIdea
 from k8slab.course.review.schedule import DueItem, Schedule
 from k8slab.course.review.stored_round import StoredRound
 from k8slab.course.structure.track_choice import chosen_track, title_of
-from k8slab.course_files.syllabus import LessonEntry
+from k8slab.course_files.syllabus import Entry
 from k8slab.errors import K8sLabError
 from k8slab.explain.views.drawing.result_box import block, check_mark, code_block, marked, result_box
 from k8slab.explain.views.explanations.walkthrough import questions_of
 from k8slab.notebook.lab import Lab
 from k8slab.widgets.answer_box import AnswerBox
 from k8slab.widgets.dock import dock_of
+
+if TYPE_CHECKING:
+    from k8slab.notebook.lab.quiz import questions as quiz
 
 #: The number of items in one round, which takes about five minutes.
 ROUND = 5
@@ -43,7 +48,7 @@ class ResultRow(NamedTuple):
 
 
 class Review:
-    """Today's review: up to five due items from the lessons that you have finished.
+    """Today's review: up to five due items from your finished lessons and the quizzes on your own solutions.
 
     Each item gets a new cluster, which is the notebook's ``lab``. Only the first answer to an item counts.
 
@@ -71,6 +76,8 @@ class Review:
         self._verdicts: dict[str, tuple[bool, int]] = {}
         #: The text of each item as it was asked, with its names and numbers.
         self._asked: dict[str, str] = {}
+        #: The widget of the current item, if that is a question about the learner's own solution.
+        self._quiz: ipywidgets.Widget | None = None
         self.panel = ipywidgets.VBox(layout={"max_width": "48rem"})
         self.panel.add_class("k8slab-review")
         self._show_overview()
@@ -142,6 +149,9 @@ class Review:
         self._show_item(0)
 
     def _show_item(self, index: int) -> None:
+        if self._quiz is not None:
+            self._quiz.close()
+            self._quiz = None
         if index == len(self._round):
             self.panel.add_class("is-finished")
             self._show_overview()
@@ -151,9 +161,12 @@ class Review:
         heading = html(block("muted", escape(self._place(index))))
         self.panel.children = [heading, html(_("Preparing the cluster…"))]
         draw = f"{due.name}/{self._draw}"
-        onward = button(_("Next item"), lambda: self._show_item(index + 1), True)
+        # An item that cannot be asked leaves the round, and the next one then has its index.
+        onward = button(_("Next item"), lambda: self._show_item(index + (due in self._round)), True)
         try:
-            if isinstance(due.item, Question):
+            if isinstance(due.item, MissedIdea):
+                parts = self._own_question(due, due.item, draw, onward)
+            elif isinstance(due.item, Question):
                 parts = self._prediction(
                     due, PredictionVariant(self._shell, due.lesson.support, due.item, draw), onward
                 )
@@ -166,9 +179,11 @@ class Review:
 
     def _place(self, index: int) -> str:
         text = _("Item {number} of {total}, from lesson {title}")
+        if isinstance(self._round[index].item, MissedIdea):
+            text = _("Item {number} of {total}, about your solution of {title}")
         return text.format(number=index + 1, total=len(self._round), title=self._title(self._round[index].lesson))
 
-    def _title(self, lesson: LessonEntry) -> str:
+    def _title(self, lesson: Entry) -> str:
         return title_of(lesson, self._chosen)
 
     def _footer(self) -> list[Any]:
@@ -227,6 +242,30 @@ class Review:
         box.on_msg(lambda _box, message, _buffers: submit(str(message.get("submit", ""))))
         buttons.children = [check, button(_("Show the answer"), give_up)]
         return [html(marked(variant.ask)), box, outcome, buttons]
+
+    def _own_question(self, due: DueItem, missed: MissedIdea, draw: str, onward: Any) -> list[Any]:
+        from k8slab.widgets.quiz import QuizView
+
+        outcome, buttons, records = html(""), ipywidgets.HBox(), MissedQuestions(self._root)
+        title = self._asked[due.name] = translate(missed.idea)
+
+        def questions() -> Iterator[quiz.Question]:
+            if (found := missed.ask_again(draw)) is None:
+                records.remove(missed.step, missed.idea)
+                self._round = [one for one in self._round if one is not due]
+                self._store_round()
+                buttons.children = [onward]
+                raise K8sLabError(_("Your stored solution no longer gives this question, so it has left the review."))
+            self._shell.user_ns["lab"], question = found
+            self._follow_lab()
+            yield question
+
+        def answered(question: quiz.Question, _reply: object, is_right: bool) -> None:
+            records.note_asked(missed.step, missed.idea, question)
+            outcome.value, buttons.children = block("text", escape(self._note(due, is_right))), [onward]
+
+        self._quiz = QuizView(questions(), 1, title=title, on_answer=answered)
+        return [self._quiz, outcome, buttons]
 
     def _note(self, due: DueItem, correct: bool) -> str:
         """Record the first answer to an item, and return a sentence that says when the item comes back."""

@@ -21,6 +21,8 @@ MEGABYTE = 1_000_000
 MAX_WORKERS, MAX_PODS, MAX_SECONDS = 50, 2000, 30
 #: The number of characters of a sender's question.
 MAX_QUESTION = 500
+#: The kinds of journal entries whose replay needs a user's Python code.
+EXTENSION_KINDS = ("extension", "stress")
 
 
 class SandboxError(K8sLabError):
@@ -73,7 +75,7 @@ def check_pods(cluster: Cluster) -> None:
 
 def check_kind(kind: str) -> None:
     """Raise LimitError for a kind of journal entry that runs an extension."""
-    if kind in ("extension", "stress"):
+    if kind in EXTENSION_KINDS:
         raise LimitError(_("This cluster needs Python extensions, which the sandbox does not run."))
 
 

@@ -40,7 +40,7 @@ class _Header(msgspec.Struct, omit_defaults=True):
     kubernetes: str = ""
 
 
-def create_link(lab: Lab, question: str = "") -> str:
+def create_link(lab: Lab, question: str = "", max_length: int = MAX_LENGTH) -> str:
     """Return the value for a link's ``#share=``, or "" if the cluster does not fit into a link."""
     with lab.lock:
         journal = lab.cluster.whole_journal()
@@ -52,7 +52,7 @@ def create_link(lab: Lab, question: str = "") -> str:
     if len(content) > MAX_EXPANDED:
         return ""
     link = f"{FORMAT}.{base64.urlsafe_b64encode(zlib.compress(content, 9)).decode().rstrip('=')}"
-    return link if len(link) <= MAX_LENGTH else ""
+    return link if len(link) <= max_length else ""
 
 
 def _text_length(value: object) -> int:

@@ -8,6 +8,7 @@ import { kindOf } from "./steps";
 const MAX_HEIGHT = 480;
 /** A result with an alert's charts starts expanded, because a lesson's text can discuss any of them. */
 const ALERT_CHARTS = ".k8s-replays";
+const OPENERS = "summary, .k8slab-quiz-offer button";
 const [TALL, EXPANDED] = ["k8slab-tall", "k8slab-expanded"];
 
 export function limitResult(cell: CodeCell): void {
@@ -27,7 +28,7 @@ export function limitResult(cell: CodeCell): void {
     if (area.querySelector(ALERT_CHARTS)) expand(true);
   };
   // A learner who opens or edits a part of the result must see all of it.
-  area.addEventListener("click", ({ target }) => (target as Element).closest("summary") && expand(true), true);
+  area.addEventListener("click", ({ target }) => (target as Element).closest(OPENERS) && expand(true), true);
   area.addEventListener("focusin", ({ target }) => isCutOff(target as Element, area) && expand(true), true);
   cell.model.outputs.changed.connect((outputs) => outputs.length || expand(false), cell);
   const observer = new ResizeObserver(() => requestAnimationFrame(measure));

@@ -44,8 +44,9 @@ export function examsOf({ exams, chosen }: Course): string[] {
 }
 
 export function reviewCard(course: Course): HTMLElement[] {
-  if (!course.parts.some(({ lessons }) => lessons.some(({ reviews }) => reviews.length))) return [];
   const dates = dueDates(course);
+  const hasItems = course.parts.some(({ lessons }) => lessons.some(({ reviews }) => reviews.length));
+  if (!hasItems && !dates.length) return [];
   const due = dates.filter((date) => date <= Date.now()).length;
   if (due) {
     const count = element("p", { class: "is-due" }, ngettext("{n} item is due", "{n} items are due", due));

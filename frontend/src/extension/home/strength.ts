@@ -60,12 +60,21 @@ export function weakest(domains: Strength[]): Strength | undefined {
   return domains.filter((domain) => missing(domain) > 0).sort((one, other) => missing(other) - missing(one))[0];
 }
 
-/** Return the due date of each review item of the track's finished lessons, in milliseconds. An item without a card has 0. */
+/** Return the cards of the ideas that the learner missed in quizzes. `course/records/missed_questions.py` writes them. */
+function missedIdeas({ records, steps }: Course): (Entry | undefined)[] {
+  return recordsOf(records, "own-solution")
+    .filter(([step, { missed }]) => missed?.constructor === Object && steps.some(({ names }) => names.includes(step)))
+    .flatMap(([step, { missed }]) => Object.keys(missed as Entry).map((idea) => `card/own-solution/${step}/${idea}`))
+    .map((key) => records[key]);
+}
+
+/** Return the due date of each review item, in milliseconds. An item without a card has 0. */
 export function dueDates(course: Course): number[] {
   const lessons = course.parts.flatMap((part) => part.lessons);
   const finished = lessons.filter((lesson) => isFinished(lesson) && (course.chosen ?? course).steps.includes(lesson));
-  return finished.flatMap((lesson) => {
+  const ofLessons = finished.flatMap((lesson) => {
     const cards = itemsOf(course, "card", lesson);
-    return lesson.reviews.map((item) => Date.parse(String(cards.get(item)?.due)) || 0);
+    return lesson.reviews.map((item) => cards.get(item));
   });
+  return [...ofLessons, ...missedIdeas(course)].map((card) => Date.parse(String(card?.due)) || 0);
 }

@@ -87,6 +87,7 @@ export class Workbench extends BoxPanel {
     panel.sessionContext.statusChanged.connect(this.onKernelStatus, this);
     panel.context.saveState.connect(this.onSaveState, this);
     if (isPractice) this.onPractice();
+    else this.makeRoomForQuiz();
   }
 
   /** Create the lab, unless the kernel already has one. */
@@ -127,6 +128,20 @@ export class Workbench extends BoxPanel {
     else if (name === "board") this.dock.board.focusBoard();
     else this.tellTerminal("k8slab-focus");
     return true;
+  }
+
+  /** Let the quiz below a passed check fill the workbench while it is open, because the task pane is too narrow. */
+  private makeRoomForQuiz(): void {
+    const { node } = this.task;
+    const observer = new MutationObserver(() => {
+      const offer = node.querySelector(".k8slab-quiz-offer.is-open");
+      if (Boolean(offer) === this.panes.isTaskOnly) return;
+      for (const part of node.children) part.classList.toggle("has-quiz", part.contains(offer));
+      node.classList.toggle("shows-quiz", Boolean(offer));
+      this.panes.showTaskOnly(Boolean(offer));
+    });
+    observer.observe(node, { childList: true, subtree: true });
+    this.disposed.connect(() => observer.disconnect());
   }
 
   /** Show the panes that the page of an incident or an exam needs. The learner's own choice lasts until that changes. */

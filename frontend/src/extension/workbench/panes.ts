@@ -79,9 +79,14 @@ export class Panes extends SeparatorSplitPanel {
 
   /** Show the panes that the page of an incident or an exam asks for. */
   showPage(isTaskOnly: boolean, hasBoard: boolean): void {
+    for (const [name, box] of this.boxes) box.checked = name === "task" || hasBoard;
+    this.showTaskOnly(isTaskOnly);
+  }
+
+  /** Let the task fill the workbench, or bring back the panes that the learner has chosen. */
+  showTaskOnly(isTaskOnly: boolean): void {
     this.isTaskOnly = isTaskOnly;
     this.current = "task";
-    for (const [name, box] of this.boxes) box.checked = name === "task" || hasBoard;
     this.arrange();
   }
 

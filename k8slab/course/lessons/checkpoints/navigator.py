@@ -34,6 +34,11 @@ class Navigator:
         #: The cluster that keeps everything, while it is not the live one.
         self._kept: Experiment | None = None
 
+    @property
+    def before_challenge(self) -> Checkpoint | None:
+        """The checkpoint from which the challenge starts, once the learner has reached it."""
+        return self.after[-1] if 0 < len(self.after) == self.challenge else None
+
     def commit(self, index: int, variables: Variables, is_unchanged: bool = False) -> None:
         """Make the present state the result of a step. `variables` are those from before the step."""
         self.workspace.track(variables)
