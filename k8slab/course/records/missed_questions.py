@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 #: The kind of the records, and the prefix of their cards. `frontend/src/extension/home/strength.ts` has it too.
 KIND = "own-solution"
 #: Every check reads `records.json`, so the stored labs have a limit in characters, each and together.
-MAX_LAB, MAX_TOTAL = 50_000, 300_000
+MAX_LAB, MAX_TOTAL = 100_000, 400_000
 #: A longer question is stored without its text, so the review may repeat it.
 MAX_TEXT = 8000
 
