@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Annotated, NamedTuple
 
 import msgspec
 
+from k8slab.base.i18n import ENGLISH, using
 from k8slab.course.records.results import Records
 from k8slab.explain.quiz.model import Kind
 
@@ -112,5 +113,6 @@ class MissedQuestions:
         self._records.write(f"{KIND}/{step}", msgspec.to_builtins(stored))
 
 
+@using(ENGLISH)  # All languages share the records.
 def _asked(question: Question) -> Asked:
     return Asked(question.item.prompt.kind, question.text if len(question.text) <= MAX_TEXT else "")

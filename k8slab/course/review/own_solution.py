@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
+from k8slab.base.i18n import ENGLISH, using
 from k8slab.base.sim.seed import Streams
 from k8slab.course.records.missed_questions import StoredSolution
 from k8slab.explain.quiz.model import LIVE_KINDS
@@ -21,6 +22,7 @@ class MissedIdea(NamedTuple):
     idea: str
     solution: StoredSolution
 
+    @using(ENGLISH)  # The latest question is stored as English text.
     def ask_again(self, draw: str) -> tuple[Lab, Question] | None:
         """Return the solution's lab and the question that the string `draw` selects, or None if there is none.
 
@@ -35,6 +37,6 @@ class MissedIdea(NamedTuple):
         with suppress(Exception):
             lab, start = self.solution.open()
             for avoid in ([latest.text], []):
-                for question in ask(lab, 1, seed, kinds=tuple(kinds), start=start, idea=self.idea, avoid=avoid):
+                for question in ask(lab, 1, seed, kinds=kinds, start=start, idea=self.idea, avoid=avoid):
                     return lab, question
         return None

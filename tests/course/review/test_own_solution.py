@@ -50,6 +50,7 @@ spec:
       - name: shop
         image: nginx:1.29
 """
+OTHER_DAMAGE = [{"lab": "99.AAAA"}, {"lab": 7}, {"start": -1}, {"missed": {"Idea": {"kind": "new"}}}]
 ROUND = "review = Review(days_ahead={})\nreview._open()\nreview.panel"
 
 
@@ -164,7 +165,7 @@ def test_a_challenge_without_objects_of_the_learner_gets_no_offer(page, notebook
 
 
 @pytest.mark.parametrize(
-    "damage", [{"lab": "1.AAAA"}, {"lab": "99.AAAA"}, {"lab": 7}, {"start": -1}, {"missed": {"Idea": {"kind": "new"}}}]
+    "damage", [{"lab": "1.AAAA"}, *(pytest.param(one, marks=pytest.mark.thorough) for one in OTHER_DAMAGE)]
 )
 def test_a_damaged_solution_does_not_break_the_review(copy, run_cell, damage):  # noqa: F811
     record = {"lab": "", "start": 0, "missed": {name: {"kind": "find", "text": ""} for name in ("One", "Two")}}
