@@ -53,7 +53,7 @@ class QuizOffer(ipywidgets.VBox):
         """Display the offer, after a sentence that takes its place once the kernel has ended."""
         from IPython.display import display
 
-        text = _("Check again to get questions about your own solution.")
+        text = _("Do you know your own solution? If no button for the questions follows, check again.")
         display({"text/plain": text, "text/html": saved_picture(f"<p>{escape(text)}</p>", self.model_id)}, raw=True)
         view = {"version_major": 2, "version_minor": 0, "model_id": self.model_id}
         display({"text/plain": "", "application/vnd.jupyter.widget-view+json": view}, raw=True)

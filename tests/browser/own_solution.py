@@ -33,15 +33,16 @@ def answer_by_keyboard(page, quiz, last: bool) -> None:
         page.keyboard.press("ArrowUp" if last else "Space")
     else:
         page.keyboard.type("999")
-    tab_to(page, quiz.get_by_role("button", name="Answer", exact=True))
+    tab_to(page, quiz.locator("button[value=answer]"))
     page.keyboard.press("Enter")
 
 
 def miss_a_question(page, scope, shot) -> None:
     """Open the quiz by keyboard, and ask for other questions until a guess is wrong."""
     offer, quiz = scope.locator(".k8slab-quiz-offer"), scope.locator(".k8slab-quiz-view")
-    tab_to(page, offer.get_by_role("button", name=OFFER))
+    expect(offer).to_be_in_viewport(timeout=PATIENCE)
     shot(page, "own-solution-offer")
+    tab_to(page, offer.get_by_role("button", name=OFFER))
     page.keyboard.press("Enter")
     for attempt in range(5):
         answer_by_keyboard(page, quiz, last=attempt % 2 == 0)

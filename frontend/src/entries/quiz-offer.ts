@@ -53,6 +53,8 @@ function render({ model, el }: RenderProps<State>): () => void {
   model.on("change:is_open", follow);
   model.on("change:status", tell);
   draw();
+  // The workbench has scrolled to the check's result before this widget was drawn.
+  requestAnimationFrame(() => el.closest(".k8slab-workbench-task") && el.scrollIntoView({ block: "nearest" }));
   return () => {
     model.off("change:is_open", follow);
     model.off("change:status", tell);

@@ -4,7 +4,7 @@ import type { JupyterFrontEndPlugin } from "@jupyterlab/application";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { forEachNotebook } from "./notebooks";
 
-const CONTROLS = '[data-lm-suppress-shortcuts], .jp-OutputArea [class^="k8slab-"]';
+const CONTROLS = '[data-lm-suppress-shortcuts], .jp-OutputArea [class^="k8slab-"], .k8slab-review button';
 const MODIFIERS = ["Control", "Alt", "Meta"];
 
 /**
