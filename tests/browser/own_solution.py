@@ -59,10 +59,11 @@ def miss_a_question(page, scope, shot) -> None:
 
 def answer_in_the_review(page, shot) -> None:
     review = page.locator(".k8slab-review")
-    expect(review).to_contain_text("Item 1 of 1, about your solution of", timeout=PATIENCE)
+    expect(review).to_contain_text("Item 1 of 1, about your solution", timeout=PATIENCE)
     review.locator("input[name=reply]").first.focus(timeout=PATIENCE)
     answer_by_keyboard(page, review, last=False)
     expect(review).to_contain_text("This item comes back in", timeout=PATIENCE)
+    expect(review.get_by_role("button", name="Next item")).to_be_in_viewport(timeout=PATIENCE)
     shot(page, "own-solution-review")
     tab_to(page, review.get_by_role("button", name="Next item"))
     page.keyboard.press("Enter")

@@ -25,7 +25,12 @@ _HAS_KERNEL = """() => [...window.jupyterapp?.shell.widgets("main") ?? []]
 def texts(page: Any, *selectors: str) -> dict[str, list[str]]:
     """Return the lines of the visible elements that match each selector."""
     found = {selector: page.locator(selector).filter(visible=True).all_inner_texts() for selector in selectors}
-    return {selector: "\n".join(parts).splitlines() for selector, parts in found.items()}
+    # The offer of a quiz needs the kernel that ran the check, so a sentence takes its place after a restart.
+    offer = ("Do you know your own solution?", "Four questions about")
+    return {
+        selector: [line for line in "\n".join(parts).splitlines() if line and not line.startswith(offer)]
+        for selector, parts in found.items()
+    }
 
 
 def settled(page: Any, shown: Shown) -> Any:

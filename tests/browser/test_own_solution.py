@@ -24,6 +24,7 @@ def course(chromium, tmp_path, shot):
     opened.server.close()
 
 
+@pytest.mark.thorough
 def test_a_question_that_is_missed_in_the_workbench_returns_in_the_review(course, shot):
     page = course.page
     course.open("exercises/quota/exercise.ipynb")
@@ -31,6 +32,13 @@ def test_a_question_that_is_missed_in_the_workbench_returns_in_the_review(course
     own_solution.pass_quota(workbench)
     own_solution.miss_a_question(page, workbench.root, shot)
     expect(workbench.terminal.root).to_be_visible()
+    page.evaluate("() => jupyterapp.shell.currentWidget.sessionContext.restartKernel()")
+    page.evaluate("() => jupyterapp.shell.currentWidget.context.save()")
+    page.reload()
+    expect(workbench.root.get_by_text("check again")).to_be_visible()
+    workbench.wait_until_ready()
+    assert "widget" not in workbench.root.get_by_role("region", name="Task").inner_text()
+    shot(page, "own-solution-after-restart")
     course.open("start.ipynb")
     expect(page.locator(".k8slab-home")).to_contain_text("1 item is due")
     page.get_by_role("link", name="Review for five minutes").click()

@@ -180,7 +180,7 @@ class Review:
     def _place(self, index: int) -> str:
         text = _("Item {number} of {total}, from lesson {title}")
         if isinstance(self._round[index].item, MissedIdea):
-            text = _("Item {number} of {total}, about your solution of {title}")
+            text = _("Item {number} of {total}, about your solution: {title}")
         return text.format(number=index + 1, total=len(self._round), title=self._title(self._round[index].lesson))
 
     def _title(self, lesson: Entry) -> str:

@@ -116,7 +116,7 @@ def test_a_missed_question_returns_in_the_review_with_other_values(copy, noteboo
     assert "will ask again" in notebook.k8slab_quiz_offer.buttons.status
 
     panel = run_cell(ROUND.format(1))[0]
-    assert "Item 1 of 1, about your solution of" in text(panel)
+    assert "Item 1 of 1, about your solution" in text(panel)
     quiz = panel.children[1]
     quiz.act("start")
     again = answer(quiz, is_right=True)

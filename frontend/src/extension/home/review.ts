@@ -31,6 +31,8 @@ function keepInView(panel: NotebookPanel): void {
     // With a short cell, the link to the home page above it fits into the window too.
     const block = contentRect.height < panel.content.node.clientHeight ? "end" : "nearest";
     if (contentRect.height < height) target.scrollIntoView({ block });
+    // The button Next item appears below a quiz's verdict, which fills the window.
+    else if (target.querySelector(".k8s-quiz-key:focus-within")) target.scrollIntoView({ block: "end" });
     height = contentRect.height;
   });
   const cell = cellOf(panel);
