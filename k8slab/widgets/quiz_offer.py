@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from html import escape
 
 import anywidget
@@ -30,6 +30,8 @@ class OfferButtons(anywidget.AnyWidget):
 
 class QuizOffer(ipywidgets.VBox):
     """The offer of a quiz. Each press calls `new_quiz`, whose widget replaces the previous quiz."""
+
+    children: Sequence[ipywidgets.Widget]
 
     def __init__(self, new_quiz: Callable[[], ipywidgets.Widget]) -> None:
         self._new_quiz, self.buttons = new_quiz, OfferButtons()

@@ -35,7 +35,7 @@ class Checkpoint:
         self._values = {name: namespace[name] for name in names if name in namespace}
         self.lab: Any = self._values.get("lab")
         #: The length of the journal of `lab`.
-        self.position = len(self.lab.cluster.journal) if is_simulated(self.lab) else 0
+        self.position = len(self._values["lab"].cluster.journal) if is_simulated(self.lab) else 0
         self.labs = list(dict.fromkeys(filter(is_simulated, self._values.values())))
         # The latest YAML cell is the answer to a challenge, even if an earlier cell has run again since.
         self._yaml_cells = copy(answers.yaml_cells(namespace))
