@@ -18,7 +18,7 @@ from k8slab.course_files.bundled import CourseError
 from k8slab.course_files.syllabus import read_course
 from k8slab.errors import K8sLabError
 from k8slab.explain.diagnosis.help_policy import HelpPolicy
-from k8slab.notebook.lab.desired_state import Start, declared_on
+from k8slab.notebook.desired_state import Start, declared_on
 from k8slab.widgets.headless_runs import is_headless
 
 if TYPE_CHECKING:

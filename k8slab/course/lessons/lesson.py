@@ -22,7 +22,7 @@ from k8slab.course.records import results
 from k8slab.course.structure.content import find
 from k8slab.course.structure.steps import lesson_link
 from k8slab.course.structure.track_choice import chosen_track
-from k8slab.notebook.lab.desired_state import Start
+from k8slab.notebook.desired_state import Start
 
 if TYPE_CHECKING:
     from k8slab.explain.walkthrough.questions import Subject
