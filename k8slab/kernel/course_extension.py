@@ -14,14 +14,13 @@ from jupyterhub.services.auth import HubAuth
 from traitlets import Unicode
 from traitlets.config import Configurable
 
-from k8slab.base.hub_client.protocol import ACCESS_SCOPE, URL_VARIABLE
+from k8slab.base.hub_client.protocol import ACCESS_SCOPE, COPY, URL_VARIABLE
 from k8slab.classroom.hub import server_extension
 from k8slab.classroom.hub.permissions import require_private_server
 from k8slab.classroom.hub.service_settings import checked_url
 from k8slab.course.publishing.folder import prepare
 from k8slab.course_files.bundled import content
 from k8slab.errors import K8sLabError
-from k8slab.kernel.hub import COPY
 
 
 class K8sLabCourse(Configurable):

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from k8slab.base import storage
-from k8slab.base.hub_client.protocol import URL_VARIABLE
+from k8slab.base.hub_client.protocol import COPY, URL_VARIABLE
 from k8slab.base.installer import install_command
 from k8slab.classroom.hub import configuration
 from k8slab.classroom.hub.permissions import require_private_server
@@ -28,8 +28,6 @@ from k8slab.kernel.launch import jupyter_environment
 
 __all__ = ["configure", "join"]
 
-#: The learner's copy of the course, in their home folder.
-COPY = "k8slab-course"
 CONFIG_FILE, COURSE = "jupyterhub_config.py", "course"
 _SERVICE_OPTION = "--k8slab-service="
 _CONFIG = f'''"""JupyterHub settings, written by `k8slab hub`. Add your own below; running it again keeps this file."""
@@ -148,12 +146,18 @@ def write_class(
     folder: Path, source: Path | None, instructors: Sequence[str], with_checks: bool, warn: Callable[[str], object]
 ) -> None:
     """Write the files of `write_hub` except the configuration file, which an existing hub does not need."""
-    from k8slab.classroom.hub import hidden_checks  # A learner's server must start without importing the grader.
+    # A learner's server must start without importing the grader.
+    from k8slab.classroom.grader.intake.assignment_rules import read_access
+    from k8slab.classroom.hub import exam_files, hidden_checks
 
     for login in instructors:
         configuration.require_login(login)
-    with hidden_checks.replacing(folder / configuration.DATA, source, with_checks, warn):
-        release_course(source, folder / COURSE)
+    with hidden_checks.replacing(folder / configuration.DATA, source, with_checks, warn) as private:
+        exams = private / exam_files.FOLDER
+        with exam_files.public_course(source, list(read_access(private)), exams) as public:
+            release_course(public, folder / COURSE)
+        for warning in exam_files.seed_warnings(exams):
+            warn(warning)
         configuration.prepare_service(folder, instructors)
     # Each learner's server reads the course with the learner's own permissions.
     for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):

@@ -15,7 +15,15 @@ from urllib.parse import quote, urlsplit
 
 import msgspec
 
-from k8slab.base.hub_client.protocol import MAX_NOTEBOOK_BYTES, URL_VARIABLE, AnswerReport, Deadline, Receipt, Refused
+from k8slab.base.hub_client.protocol import (
+    MAX_NOTEBOOK_BYTES,
+    URL_VARIABLE,
+    AnswerReport,
+    Deadline,
+    ExamRequest,
+    Receipt,
+    Refused,
+)
 from k8slab.errors import K8sLabError
 
 #: The pauses in seconds before further attempts to hand in.
@@ -58,6 +66,11 @@ class Client:
             return self._request(f"deadlines/{quote(exercise, safe='')}", None, Deadline, _DEADLINE_SECONDS)
         except (Refused, Unavailable):
             return Deadline()
+
+    def exam_files(self, assignment: str, code: str) -> dict[str, bytes]:
+        """Return an exam's files by their paths in the learner's copy of the course. Raises Refused or Unavailable."""
+        body = msgspec.json.encode(ExamRequest(code))
+        return self._request(f"exams/{quote(assignment, safe='')}", body, dict[str, bytes], _SUBMISSION_SECONDS)
 
     def report(self, answer: AnswerReport) -> None:
         """Send an answer to a prediction, if the live view is on. Raises Refused or Unavailable."""

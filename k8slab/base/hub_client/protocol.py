@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, Literal
 
 import msgspec
 
@@ -16,6 +16,8 @@ ACCESS_SCOPE, INSTRUCTOR_SCOPE = f"access:services!service={SERVICE}", "custom:k
 INSTRUCTORS = "k8slab-instructors"
 #: The environment variable that gives a learner's server and kernels the service's URL on the loopback interface.
 URL_VARIABLE = "K8SLAB_HUB_SERVICE"
+#: The learner's copy of the course, in their home folder.
+COPY = "k8slab-course"
 MAX_NOTEBOOK_BYTES = 20 * 2**20
 
 
@@ -83,6 +85,33 @@ class PublishedMark(msgspec.Struct, frozen=True, rename="camel"):
     is_outdated: bool
 
 
+class ExamState(msgspec.Struct, frozen=True, rename="camel"):
+    """What a learner has to meet to get an exam's files. ``is_open`` is by the service's clock."""
+
+    opens: datetime | None
+    is_open: bool
+    needs_code: bool
+
+
+class ExamRequest(msgspec.Struct, frozen=True):
+    """A request for an exam's files, with the access code that the learner has typed."""
+
+    code: str = ""
+
+
+#: How far a supervised quiz is for a learner. They can see its answers only in the last phase.
+QuizPhase = Literal["upcoming", "open", "running", "over", "published"]
+
+
+class QuizState(msgspec.Struct, frozen=True):
+    """An assignment's supervised quiz, with the learner's own time limit and the URL of its page."""
+
+    phase: QuizPhase
+    opens: datetime
+    minutes: int
+    url: str
+
+
 class Assigned(msgspec.Struct, frozen=True, rename="camel"):
     """An assignment on a learner's home page, with their own deadline.
 
@@ -97,6 +126,8 @@ class Assigned(msgspec.Struct, frozen=True, rename="camel"):
     max_penalty: float
     exercises: list[AssignedExercise]
     mark: PublishedMark | None
+    exam: ExamState | None = None
+    quiz: QuizState | None = None
 
 
 class StepReport(msgspec.Struct, frozen=True):

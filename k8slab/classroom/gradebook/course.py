@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from k8slab.base.file_names import find_file
+from k8slab.classroom.grader.intake.access import Access
 from k8slab.classroom.grader.intake.assignment_rules import read_assignments
 from k8slab.classroom.grader.intake.drafts import Drafts
 from k8slab.classroom.grader.intake.sources import TABLES, Sources, open_sources
@@ -33,6 +34,10 @@ class Course:
         """Yield the exercises and the hidden checks. Raises K8sLabError."""
         with open_sources(*self.folders, whole=True) as sources:
             yield sources
+
+    def restricted_exercises(self) -> dict[str, Access]:
+        """Return the exercises that learners get only after an opening time or with a code. Only a hub has them."""
+        return {}
 
     def settings_files(self) -> list[Path]:
         """Return the files that list the exercises and the assignments, and those that can complete a draft."""

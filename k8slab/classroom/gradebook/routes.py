@@ -20,6 +20,7 @@ from k8slab.classroom.gradebook.pages import (
     publishing,
     sending,
     settings,
+    supervision,
     term,
     uploads,
 )
@@ -54,6 +55,7 @@ PAGES: dict[str, View] = {
     "filled": exports.filled_list,
     "returned": exports.returned_file,
     "roster": exports.roster,
+    supervision.PAGE: supervision.show,
 }
 #: A form is sent to its own page, which can then show it again if it is refused.
 ACTIONS: dict[str, View] = {
@@ -90,6 +92,11 @@ ACTIONS: dict[str, View] = {
     "lti-column": sending.choose_column,
     "lti-grading-type": sending.set_grading_type,
     "undo": history.undo,
+    "save-quiz": supervision.save,
+    "remove-quiz": supervision.remove,
+    "make-quiz-questions": supervision.make_questions,
+    "give-extra-time": supervision.give_extra_time,
+    "give-quiz-points": supervision.give_points,
 }
 PATTERN = f"({'|'.join([*PAGES, PROGRESS])})"
 

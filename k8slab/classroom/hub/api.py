@@ -7,13 +7,15 @@ from __future__ import annotations
 
 from asyncio import to_thread
 from datetime import UTC, datetime
+from functools import partial
 from typing import TypeVar
 
 import msgspec
 from msgspec.structs import replace
 from tornado import web
 
-from k8slab.base.hub_client.protocol import MAX_NOTEBOOK_BYTES, AnswerReport, Refused, StepReport
+from k8slab.base.hub_client.protocol import MAX_NOTEBOOK_BYTES, AnswerReport, ExamRequest, Refused, StepReport
+from k8slab.classroom.hub.exams import open_exam
 from k8slab.classroom.hub.handler import Handler, Upload
 from k8slab.classroom.lti.records import display_name
 
@@ -87,6 +89,16 @@ class DeadlineHandler(ApiHandler):
         )
 
 
+class ExamHandler(ApiHandler):
+    """Gives a learner's server the files of an exam that has an opening time or an access code."""
+
+    async def post(self, name: str) -> None:
+        """Answer with the files, if the learner may begin."""
+        classroom, code, now = self.classroom, self.decoded(ExamRequest).code, datetime.now(UTC)
+        admit = partial(open_exam, course=classroom.site.course, admission=classroom.admission, now=now)
+        self.answer(await classroom.supervised(partial(admit, name=name, login=self.login, code=code)))
+
+
 class LiveSettingHandler(ApiHandler):
     """Tells whether the live view is on. Clients ask before they send a report."""
 
@@ -126,6 +138,7 @@ ROUTES = [
     (r"/api/submissions/([^/]+)", SubmissionHandler),
     (r"/api/home", HomeHandler),
     (r"/api/deadlines/([^/]+)", DeadlineHandler),
+    (r"/api/exams/([^/]+)", ExamHandler),
     (r"/api/live", LiveSettingHandler),
     (r"/api/steps", StepHandler),
     (r"/api/answers", AnswerHandler),

@@ -9,6 +9,7 @@ import re
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -18,13 +19,15 @@ from k8slab.classroom.gradebook.course import Course
 from k8slab.classroom.gradebook.inputs import SUBMISSIONS
 from k8slab.classroom.gradebook.runner import Options
 from k8slab.classroom.gradebook.web import Site
-from k8slab.classroom.grader.intake.assignment_rules import read_assignments
+from k8slab.classroom.grader.intake.access import Access
+from k8slab.classroom.grader.intake.assignment_rules import read_access, read_assignments
 from k8slab.classroom.grader.intake.sources import TABLES, Sources
 from k8slab.classroom.grader.jail import isolation
 from k8slab.classroom.grader.record import values
 from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import follow_course, outline_of, read_definitions
 from k8slab.classroom.grader.record.people import merged_ids
+from k8slab.classroom.grader.record.quiz_attempts import close_if_over, open_quizzes
 from k8slab.classroom.grader.run.graded_batch import Files
 from k8slab.classroom.hub import hidden_checks
 from k8slab.classroom.hub.catalogue import Catalogue
@@ -58,6 +61,10 @@ class HubCourse(Course):
         if (sources := hidden_checks.installed(self._data)) is None:
             raise K8sLabError("this hub does not have the hidden checks: grade on another computer")
         yield sources
+
+    def restricted_exercises(self) -> dict[str, Access]:
+        """Return the exercises that ``k8slab hub`` has kept out of the learners' course. Raises K8sLabError."""
+        return read_access(self._data / hidden_checks.FOLDER)
 
     def settings_files(self) -> list[Path]:
         """Return the files that ``k8slab hub`` replaces."""
@@ -171,6 +178,12 @@ class HubSite(ClassDataSite):
 
     def __init__(self, data: Path, catalogue: Catalogue) -> None:
         super().__init__(data, HubCourse(catalogue, data), catalogue.course.title, Options(process=_grader_process))
+
+    def follow(self, book: Gradebook) -> None:
+        """Record the new versions, and close the supervised quizzes that are over."""
+        super().follow(book)
+        for quiz in open_quizzes(book):
+            close_if_over(book, quiz, datetime.now(UTC))
 
 
 def kind_of_site(folder: Path) -> type[Site]:

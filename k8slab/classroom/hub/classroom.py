@@ -6,16 +6,19 @@ import asyncio
 from collections.abc import Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
 from tornado.log import app_log
 
-from k8slab.classroom.gradebook import routes
-from k8slab.classroom.grader.record.database import open_gradebook
+from k8slab.classroom.gradebook import quiz_schedule, routes
+from k8slab.classroom.grader.record.database import Gradebook, open_gradebook
 from k8slab.classroom.grader.record.definitions import read_definitions
+from k8slab.classroom.grader.record.quiz_attempts import open_quizzes
 from k8slab.classroom.grader.record.standings import read_learners
+from k8slab.classroom.hub.admission import Admission
 from k8slab.classroom.hub.catalogue import Catalogue
 from k8slab.classroom.hub.class_gradebook import HubSite, require_total
 from k8slab.classroom.hub.feedback import FeedbackStore, Upload
@@ -60,10 +63,13 @@ class Classroom:
         self.feedback = FeedbackStore(data / "feedback")
         self.live = LiveReports(data / "live-view.txt")
         self.submission_limit, self.request_limit = RateLimit(SUBMISSIONS_PER_MINUTE), RateLimit(REQUESTS_PER_MINUTE)
+        self.admission = Admission()
         self.site = _site(data, self.catalogue)
         # Readers may wait for the gradebook, and must not take the threads that store hand-ins. The
         # warning before a late hand-in has its own thread, so that it does not wait behind the class's home pages.
         self._readers, self._urgent = ThreadPoolExecutor(2), ThreadPoolExecutor(1)
+        # A learner whose time is running must not wait behind home pages either.
+        self._supervised = ThreadPoolExecutor(1)
         try:
             self.site.runner.resume()
         except K8sLabError as error:
@@ -75,16 +81,39 @@ class Classroom:
     async def for_learner(self, login: str, read: Callable[[LearnerView], T], *, is_urgent: bool = False) -> T:
         """Read from a learner's view of the gradebook, in a thread. Raises Refused or K8sLabError."""
 
-        def run() -> T:
-            with open_gradebook(self.site.folder) as book:
-                self.site.import_feedback(book)
-                # A mistake in the course is for the instructor's pages. Learners keep the last valid assignments.
-                with suppress(K8sLabError, OSError):
-                    if self.site.course.has_changed:
-                        self.site.course.follow(book)
-                return read(LearnerView(book, self.submissions, self.catalogue, login, self.url))
+        def run(book: Gradebook) -> T:
+            restricted = self.site.course.restricted_exercises()
+            return read(LearnerView(book, self.submissions, self.catalogue, login, self.url, restricted))
 
-        return await asyncio.get_running_loop().run_in_executor(self._urgent if is_urgent else self._readers, run)
+        threads = self._urgent if is_urgent else self._readers
+        return await asyncio.get_running_loop().run_in_executor(threads, self._with_gradebook, run)
+
+    async def supervised(self, run: Callable[[Gradebook], T]) -> T:
+        """Carry out a learner's request in an exam or a quiz, in a thread. Raises Refused or K8sLabError."""
+        return await asyncio.get_running_loop().run_in_executor(self._supervised, self._with_gradebook, run)
+
+    async def follow_quizzes(self) -> None:
+        """Close the supervised quizzes that are over, and prepare those that open soon. Errors go to the log."""
+
+        def prepare(learners: Collection[str], book: Gradebook) -> None:
+            self.site.follow(book)
+            quiz_schedule.make_due_questions(book, self.site.runner, learners, datetime.now(UTC))
+
+        run = partial(asyncio.get_running_loop().run_in_executor, self._readers, self._with_gradebook)
+        try:
+            if await run(open_quizzes):
+                await run(partial(prepare, (await self.roster.members()).learners))
+        except (K8sLabError, OSError) as error:
+            app_log.error("k8slab cannot prepare or close supervised quizzes: %s", error)
+
+    def _with_gradebook(self, run: Callable[[Gradebook], T]) -> T:
+        with open_gradebook(self.site.folder) as book:
+            self.site.import_feedback(book)
+            # A mistake in the course is for the instructor's pages. Learners keep the last valid assignments.
+            with suppress(K8sLabError, OSError):
+                if self.site.course.has_changed:
+                    self.site.course.follow(book)
+            return run(book)
 
     def return_feedback(self, data: bytes, learners: Collection[str], author: str) -> Upload:
         """Publish the feedback in a zip from another computer. Raises Refused, K8sLabError or OSError."""

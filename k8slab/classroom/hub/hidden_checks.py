@@ -1,7 +1,8 @@
 """The service's copy of a course's hidden checks and assignments, which ``k8slab hub`` writes.
 
 ``class-data/checks`` has ``exercises/`` and ``grading/`` if the hub grades, and the instructor's own ``course.toml``
-if the course has one. ``drafts.json`` says why the hub cannot grade the course's drafts.
+if the course has one. ``drafts.json`` says why the hub cannot grade the course's drafts. ``exams/`` has the files that
+learners get only after an opening time or with a code.
 """
 
 from __future__ import annotations
@@ -35,8 +36,8 @@ def installed(data: Path) -> Sources | None:
 
 
 @contextmanager
-def replacing(data: Path, source: Path | None, with_checks: bool, warn: Callable[[str], object]) -> Iterator[None]:
-    """Prepare a new copy, which replaces the earlier one if the block ends without an error. Raises K8sLabError.
+def replacing(data: Path, source: Path | None, with_checks: bool, warn: Callable[[str], object]) -> Iterator[Path]:
+    """Yield a new copy, which replaces the earlier one if the block ends without an error. Raises K8sLabError.
 
     The block updates the learners' course, so an error in either the course or the checks changes neither.
     ``source`` is the course, or None for the bundled one.
@@ -58,7 +59,7 @@ def replacing(data: Path, source: Path | None, with_checks: bool, warn: Callable
                 "match the updated course. To grade on the hub, run this command again with --with-checks"
             )
         warnings += _copy_assignments(source, data / FOLDER / TABLES, staged)
-        yield
+        yield staged
     for warning in warnings:
         warn(warning)
 

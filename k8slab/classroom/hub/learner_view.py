@@ -5,39 +5,62 @@ This module reads no result and no mark, so it cannot show one that is not publi
 
 from __future__ import annotations
 
-from datetime import datetime
+from collections.abc import Mapping
+from datetime import UTC, datetime
 from urllib.parse import quote
 
-from k8slab.base.hub_client.protocol import Assigned, AssignedExercise, CountedVersion, Deadline, PublishedMark, Refused
+from k8slab.base.hub_client.protocol import (
+    Assigned,
+    AssignedExercise,
+    CountedVersion,
+    Deadline,
+    ExamState,
+    PublishedMark,
+    QuizState,
+    Refused,
+)
 from k8slab.classroom.grader.export import replays
+from k8slab.classroom.grader.intake.access import Access
 from k8slab.classroom.grader.model.late_penalty import Rule
 from k8slab.classroom.grader.model.origin import Terms
 from k8slab.classroom.grader.record import values
-from k8slab.classroom.grader.record.database import Gradebook
+from k8slab.classroom.grader.record.database import Gradebook, Key
 from k8slab.classroom.grader.record.definitions import read_definitions
 from k8slab.classroom.grader.record.instructions import read_instructions
 from k8slab.classroom.grader.record.people import merged_ids
+from k8slab.classroom.grader.record.quiz_attempts import Quiz
 from k8slab.classroom.grader.record.standings import counted_version
 from k8slab.classroom.grader.record.values import Definition, Version
 from k8slab.classroom.hub.catalogue import Catalogue
 from k8slab.classroom.hub.class_gradebook import as_stored
+from k8slab.classroom.hub.exams import remaining_access
+from k8slab.classroom.hub.learner_quiz import phase_of
 from k8slab.classroom.hub.submissions import Submissions
 from k8slab.classroom.hub.submissions import Version as HandedIn
 from k8slab.classroom.lti.records import display_name
 
 
 class LearnerView:
-    """One learner's view. ``url`` is that of the service, for links to feedback."""
+    """One learner's view. ``url`` is that of the service, for links. ``restricted`` has exams by exercise."""
 
-    def __init__(self, book: Gradebook, submissions: Submissions, catalogue: Catalogue, login: str, url: str) -> None:
+    def __init__(
+        self,
+        book: Gradebook,
+        submissions: Submissions,
+        catalogue: Catalogue,
+        login: str,
+        url: str,
+        restricted: Mapping[str, Access],
+    ) -> None:
         self._book, self._submissions, self._catalogue = book, submissions, catalogue
-        self._login, self._url = login, url
+        self._login, self._url, self._restricted = login, url, restricted
         # A renamed login belongs to the learner whom the instructor has merged it with.
         self._merged = merged_ids(book)
         self._learner = self._merged.get(login, login)
         self._own = self._versions_of(self._learner)
         self._published = {key.subject: one for key, one in book.all(values.PUBLISHED, learner=self._learner).items()}
-        self._definitions = read_definitions(book, [*self._published, *(one.exercise for one in self._own)])
+        with_work = [*self._published, *(one.exercise for one in self._own), *book.subjects(values.QUIZ)]
+        self._definitions = read_definitions(book, with_work)
         self._instructions = read_instructions(book, self._definitions)
 
     def assignments(self) -> list[Assigned]:
@@ -69,9 +92,14 @@ class LearnerView:
 
     def feedback(self, subject: str, name: str) -> bytes:
         """Return a published page, saved lab or recording. Raises Refused."""
-        published = self._published.get(self._subject(subject))
+        subject = self._subject(subject)
+        published = self._published.get(subject)
         if published is None or name not in published.files:
             raise Refused(404, "there is no such feedback")
+        # Any hand-in gets feedback that names the exam's tasks, even a placeholder.
+        exercises = [each for one in self._definitions if subject in one.subjects for each in one.assignment.weights]
+        if (exam := self._exam(exercises)) and (exam.needs_code or not exam.is_open):
+            raise Refused(403, "this feedback is about an exam that you have not opened: open it on your home page")
         return self._book.file(published.files[name])
 
     def replay(self, subject: str, name: str) -> bytes:
@@ -114,7 +142,21 @@ class LearnerView:
             max_penalty=_percent(late.most) if late and late.share else 0,
             exercises=list(map(self._exercise, exercises)),
             mark=self._mark(assignment.name, exercises),
+            exam=self._exam(exercises),
+            quiz=self._quiz(definition),
         )
+
+    def _quiz(self, definition: Definition) -> QuizState | None:
+        if (settings := self._book.get(values.QUIZ, Key(definition.assignment.name))) is None:
+            return None
+        quiz = Quiz(self._book, definition, settings)
+        phase, url = phase_of(self._book, quiz, self._learner, datetime.now(UTC)), f"{self._url}quiz/{quote(quiz.name)}"
+        return QuizState(phase, settings.opens, quiz.minutes(self._learner), url)
+
+    def _exam(self, exercises: list[str]) -> ExamState | None:
+        if (access := remaining_access(self._book, self._restricted, exercises, self._learner)) is None:
+            return None
+        return ExamState(access.opens, access.is_open(datetime.now(UTC)), bool(access.code))
 
     def _exercise(self, name: str) -> AssignedExercise:
         late, counted = self._late(name), None

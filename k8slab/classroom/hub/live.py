@@ -67,9 +67,9 @@ def sections(titles: list[str], counts: list[int]) -> list[Section]:
 
 
 @cache
-def page_script() -> tuple[str, str]:
-    """Return the script that updates the live view, and the Content Security Policy directives that allow it."""
-    script = bundle("hub-live-view")
+def page_script(name: str) -> tuple[str, str]:
+    """Return the script of a page, and the Content Security Policy directives that allow it."""
+    script = bundle(name)
     digest = b64encode(sha256(script.encode()).digest()).decode()
     return script, f"script-src 'sha256-{digest}'; connect-src 'self'"
 

@@ -181,7 +181,7 @@ class LiveHandler(InstructorHandler):
         counts = live.counts(lesson, not_counted)
         answered = [name for name in counts.answers if name in questions]
         name = self.get_argument("question", "") or (answered[-1] if answered else "")
-        script, directives = page_script()
+        script, directives = page_script("hub-live-view")
         self.set_header("Content-Security-Policy", f"{PAGE_POLICY}; {directives}")
         self.show(
             "live",

@@ -1,7 +1,7 @@
 """The Jupyter Server extension that forwards a page's requests to the service, with the server's own token.
 
 The page therefore needs no token for the service, and the service may have a domain of its own. The extension also
-hands in saved notebooks, so that a busy or dead kernel cannot make a learner late.
+hands in saved notebooks, so that a busy or dead kernel cannot make a learner late, and fetches exams.
 """
 
 from __future__ import annotations
@@ -21,7 +21,9 @@ from tornado.httpclient import HTTPClientError
 from tornado.simple_httpclient import SimpleAsyncHTTPClient
 
 from k8slab.base.hub_client.client import Client, Unavailable
-from k8slab.base.hub_client.protocol import MAX_NOTEBOOK_BYTES, URL_VARIABLE, Refused
+from k8slab.base.hub_client.protocol import COPY, MAX_NOTEBOOK_BYTES, URL_VARIABLE, Refused
+from k8slab.base.i18n import _, using
+from k8slab.classroom.hub import exam_files
 from k8slab.classroom.hub.notebook_files import updated_cell
 from k8slab.errors import K8sLabError
 
@@ -112,7 +114,43 @@ class SubmissionHandler(NotebookHandler):
         self.finish(msgspec.json.encode(answer))
 
 
+class _ExamForm(msgspec.Struct):
+    code: str
+    language: str
+
+
+class ExamHandler(APIHandler):
+    """Fetches an exam that has an opening time or an access code into the learner's copy of the course."""
+
+    auth_resource = "contents"
+
+    @web.authenticated
+    @authorized
+    async def post(self, assignment: str) -> None:
+        """Answer with the translated problem, which is "" after success, or with `null` if the service is down."""
+        try:
+            form = msgspec.json.decode(self.request.body, type=_ExamForm)
+        except ValueError as error:
+            raise web.HTTPError(400, "the request has no access code or no language") from error
+        self.finish(msgspec.json.encode(await to_thread(self._fetch, assignment, form)))
+
+    def _fetch(self, assignment: str, form: _ExamForm) -> dict[str, str] | None:
+        client = Client(os.environ[URL_VARIABLE], os.environ["JUPYTERHUB_API_TOKEN"])
+        with using(form.language):
+            try:
+                exam_files.install(client.exam_files(assignment, form.code), Path(self.contents_manager.root_dir, COPY))
+            except Unavailable:
+                return None
+            except Refused as refusal:
+                return {"problem": _(str(refusal))}
+            except OSError as error:
+                message = _("The exam cannot be saved in your folder ({reason}). Tell your instructor.")
+                return {"problem": message.format(reason=error.strerror)}
+        return {"problem": ""}
+
+
 ROUTES = [
+    (r"k8slab/hub/exams/([^/]+)", ExamHandler),
     (r"k8slab/hub/(home|live|steps|deadlines/[^/]+)", ForwardingHandler),
     (r"k8slab/hub/files", FilesHandler),
     (r"k8slab/hub/submissions/([^/]+)", SubmissionHandler),

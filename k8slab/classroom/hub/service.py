@@ -12,11 +12,13 @@ from urllib.parse import urlsplit
 from jupyterhub.services.auth import HubOAuth, HubOAuthCallbackHandler
 from tornado import web
 from tornado.httpserver import HTTPServer
+from tornado.ioloop import PeriodicCallback
 from tornado.log import access_log
 
 from k8slab.base import storage
 from k8slab.classroom.hub import api, pages
 from k8slab.classroom.hub.classroom import Classroom
+from k8slab.classroom.hub.quiz_page import QuizHandler
 from k8slab.classroom.hub.roster import Roster
 from k8slab.classroom.hub.service_settings import BIND_VARIABLE, GROUP_VARIABLE
 from k8slab.errors import K8sLabError
@@ -25,6 +27,7 @@ from k8slab.errors import K8sLabError
 MAX_BODY_BYTES = 4096
 #: A change of roles or a revoked token takes effect within this many seconds.
 AUTH_CACHE_SECONDS = 60
+_QUIZ_CHECK_MILLISECONDS = 60_000
 
 
 def application(course: Path, data: Path) -> web.Application:
@@ -33,7 +36,7 @@ def application(course: Path, data: Path) -> web.Application:
     roster = Roster(auth.api_url, auth.api_token, os.environ.get(GROUP_VARIABLE, ""))
     prefix = os.environ["JUPYTERHUB_SERVICE_PREFIX"]
     url = os.environ.get("JUPYTERHUB_PUBLIC_URL") or prefix
-    routes = [*pages.ROUTES, ("oauth_callback", HubOAuthCallbackHandler)]
+    routes = [*pages.ROUTES, (r"quiz/([^/]+)", QuizHandler), ("oauth_callback", HubOAuthCallbackHandler)]
     return web.Application(
         [*api.ROUTES, *((re.escape(prefix) + path, handler) for path, handler in routes)],
         classroom=Classroom(course, data, roster, url),
@@ -51,7 +54,8 @@ def _log_failure(handler: web.RequestHandler) -> None:
 
 async def _serve(course: Path, data: Path) -> None:
     address = urlsplit(os.environ.get(BIND_VARIABLE) or os.environ["JUPYTERHUB_SERVICE_URL"])
-    server = HTTPServer(application(course, data), xheaders=True, max_body_size=MAX_BODY_BYTES, body_timeout=20)
+    app = application(course, data)
+    server = HTTPServer(app, xheaders=True, max_body_size=MAX_BODY_BYTES, body_timeout=20)
     try:
         server.listen(address.port or 80, address.hostname, backlog=1024)
     except OSError as error:
@@ -59,6 +63,7 @@ async def _serve(course: Path, data: Path) -> None:
             f"cannot listen on {address.netloc} ({error.strerror}): in the hub's configuration, give k8slab a "
             "service_url or bind_url with an address of this machine and a free port"
         ) from None
+    PeriodicCallback(app.settings["classroom"].follow_quizzes, _QUIZ_CHECK_MILLISECONDS).start()
     await asyncio.Event().wait()
 
 

@@ -3,6 +3,7 @@
 import { _ } from "../../i18n";
 import { element } from "../../terminal/dom";
 import { type Assigned, type AssignedExercise, liveNotice, type PublishedMark, request } from "../hub/service";
+import { examForm, quizNotes } from "../hub/supervision";
 import { isAfter, localTime } from "../hub/time";
 import type { Course } from "./outline";
 import { type Child, card, link, note } from "./parts";
@@ -64,7 +65,9 @@ function assignmentItem(course: Course, assigned: Assigned): HTMLElement {
     element("div", { class: "is-heading" }, element("h3", {}, hasOneTitle ? links[0] : title), ...markParts(mark)),
     mark?.isOutdated ? note(_("This feedback is for another version than the one that counts now.")) : "",
     ...deadlineNotes(assigned),
+    assigned.exam ? examForm(name, assigned.exam, links[0]) : "",
     ...rows,
+    ...(assigned.quiz ? quizNotes(assigned.quiz) : []),
   );
 }
 

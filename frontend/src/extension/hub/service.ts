@@ -4,7 +4,7 @@ import { PageConfig, URLExt } from "@jupyterlab/coreutils";
 import { ServerConnection } from "@jupyterlab/services";
 import { _ } from "../../i18n";
 
-// `k8slab/base/hub_client/protocol.py` describes the fields of the next five types.
+// `k8slab/base/hub_client/protocol.py` describes the fields of the next seven types.
 export interface Receipt {
   login: string;
   name?: string;
@@ -33,6 +33,19 @@ export interface PublishedMark {
   isOutdated: boolean;
 }
 
+export interface ExamState {
+  opens: string | null;
+  isOpen: boolean;
+  needsCode: boolean;
+}
+
+export interface QuizState {
+  phase: "upcoming" | "open" | "running" | "over" | "published";
+  opens: string;
+  minutes: number;
+  url: string;
+}
+
 export interface Assigned {
   name: string;
   title: string;
@@ -42,6 +55,8 @@ export interface Assigned {
   maxPenalty: number;
   exercises: AssignedExercise[];
   mark: PublishedMark | null;
+  exam: ExamState | null;
+  quiz: QuizState | null;
 }
 
 export interface Refusal {
@@ -55,6 +70,7 @@ interface Answers {
   files: { source?: string; problem?: string };
   [path: `deadlines/${string}`]: Deadline;
   [path: `submissions/${string}`]: Receipt | Refusal;
+  [path: `exams/${string}`]: { problem: string };
   live: { isLive: boolean };
   steps: object;
 }

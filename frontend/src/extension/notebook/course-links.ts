@@ -92,6 +92,8 @@ async function follow(
   }
   const opened = await app.commands.execute("docmanager:open", { path, options: { mode: "tab-after", ref: from.id } });
   if (!opened) return;
+  // A hub replaces an exam's placeholder on disk, while the learner may still have it open.
+  if (opened.model?.getMetadata?.("k8slab")?.placeholder) await opened.context.revert();
   restartFinishedReview(opened);
   const done = await finished(app, tracker, rootOf(from));
   const closing = [...new Set(isLeaving ? [from, ...done] : done)].filter(({ context }) => context.path !== path);

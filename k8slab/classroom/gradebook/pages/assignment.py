@@ -41,7 +41,7 @@ def show(request: Request) -> Response:
         warnings=[one for one in warnings_of(standings, everyone) if one.kind != Cause.KEPT_WORK],
         asks_for_dates=error is not None and error.kind == Cause.DATE_ORDER,
         has_report=any(run.report_data or run.report for run in standings.runs.values()),
-        extensions={key.learner: terms for key, terms in book.all(values.EXTENSION, subjects).items()},
+        extensions={key.learner: terms for key, terms in book.all(values.EXTENSION, subjects).items() if not key.item},
         groups="\n".join(f"{name}: {', '.join(dict.fromkeys(members))}" for name, members in sorted(groups.items())),
     )
 
@@ -101,7 +101,9 @@ def _set_extension(request: Request, learner: str, terms: Terms | None, summary:
         for member in standings.team(learner):
             # A group from this page shares its members' extensions. A copy would follow a member into another group.
             if not terms or member == learner or member not in standings.page_groups:
-                request.book.remove(values.EXTENSION, standings.definition.subjects, member)
+                # The learner's extra time has a key of its own, and stays.
+                for subject in standings.definition.subjects:
+                    request.book.put(values.EXTENSION, Key(subject, member), None)
                 request.book.put(values.EXTENSION, Key(standings.assignment.name, member), terms)
     return request.redirect("assignment", name=standings.assignment.name)
 

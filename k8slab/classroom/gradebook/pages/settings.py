@@ -21,7 +21,8 @@ from k8slab.errors import K8sLabError
 
 
 @cache
-def _zones() -> list[str]:
+def time_zones() -> list[str]:
+    """Return the names of all time zones."""
     return sorted(available_timezones())
 
 
@@ -39,7 +40,7 @@ def show(request: Request) -> Response:
         titles={name: name for name in weights} | request.site.course.titles,
         others=others,
         zone=old.late.zone if old and old.late else "".join(zones[-1:]),
-        zones=_zones(),
+        zones=time_zones(),
     )
 
 
@@ -68,10 +69,12 @@ def save(request: Request) -> Response:
 def delete(request: Request) -> Response:
     """Remove an assignment that has no work yet."""
     old, standings = _editable(request), request.standings
-    if standings.results or standings.marks or any(one.published for one in standings.all(with_withdrawn=True)):
+    has_points = standings.results or standings.marks or (standings.quiz and standings.quiz.learners)
+    if has_points or any(one.published for one in standings.all(with_withdrawn=True)):
         raise K8sLabError("this assignment has marks, so it cannot be deleted. You can change its exercises instead")
     with request.change(f"Deleted the assignment {old.title}"):
         request.book.put(values.ASSIGNMENT, Key(old.name), None)
+        request.book.put(values.QUIZ, Key(old.name), None)
         for kind in (values.UPLOAD, values.EXTENSION, values.GROUP, values.EXCUSED, values.WEIGHT, values.COLUMN):
             request.book.remove(kind, standings.definition.subjects)
     return request.redirect("")
@@ -115,15 +118,20 @@ def read_time(text: str) -> datetime:
     raise K8sLabError(f"{text!r} is not a date and time such as 2026-03-10 23:59")
 
 
+def read_zone(text: str) -> str:
+    """Return the value of a field for a time zone, which is "" for the server's. Raises K8sLabError."""
+    if text and text not in time_zones():
+        raise K8sLabError(f"there is no time zone {text!r}: choose one from the list, such as Europe/Berlin")
+    return text
+
+
 def _rule(request: Request) -> Rule | None:
-    kind, zone = request.text("late"), request.text("zone")
+    kind = request.text("late")
     if not request.text("due"):
         if kind in ("daily", "hard"):
             raise K8sLabError("a late rule needs a deadline: set one, or let late work keep its points")
         return None
-    if zone and zone not in _zones():
-        raise K8sLabError(f"there is no time zone {zone!r}: choose one from the list, such as Europe/Berlin")
-    due = read_time(request.text("due"))
+    zone, due = read_zone(request.text("zone")), read_time(request.text("due"))
     if kind != "daily":
         return Rule(due, float(kind == "hard"), 1.0, zone)
     share = read_points(request.text("share"), "the late rule") or 0

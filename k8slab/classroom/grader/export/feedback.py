@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from k8slab.base.i18n import N_, _, language, translate
 from k8slab.classroom.grader.model.replay_recording import page_name, safe_picture
-from k8slab.classroom.grader.model.result import NOT_SUBMITTED, UNDECIDED, WRONG_EXERCISE, Result
+from k8slab.classroom.grader.model.result import NOT_SUBMITTED, QUIZ_ROW, UNDECIDED, WRONG_EXERCISE, Result
 from k8slab.explain.views.drawing.result_box import marked
 from k8slab.explain.views.theme import report_css
 
@@ -179,6 +179,8 @@ def page(result: Result, title: str, translations: Mapping[str, str] | None = No
         return (translations or {}).get(text) or translate(text)
 
     heading = HEADINGS.get(result.verdict, "")
+    if result.verdict == NOT_SUBMITTED and any(test["name"] == QUIZ_ROW for test in result.tests):
+        heading = N_("No notebook was submitted.")
     details = _("Submission: {file} ({digest}). Checks: {checks}. Seed: {seed}. Isolation: {isolation}.").format(
         file=result.submission,
         digest=result.submission_sha256[:16],

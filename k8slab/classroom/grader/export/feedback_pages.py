@@ -15,7 +15,7 @@ from k8slab.base.i18n import using
 from k8slab.classroom.grader.export import feedback, replays
 from k8slab.classroom.grader.export.scaling import scaled
 from k8slab.classroom.grader.model.replay_recording import page_name, validated
-from k8slab.classroom.grader.model.result import Result, lab_file
+from k8slab.classroom.grader.model.result import QUIZ_ROW, Result, lab_file
 from k8slab.classroom.grader.record.database import Gradebook
 from k8slab.classroom.grader.record.marks import MarkRules
 from k8slab.classroom.grader.record.result_details import read_details
@@ -78,6 +78,8 @@ def total_html(total: Result, rules: MarkRules, pages: Sequence[Page]) -> str:
     if len(assignment.weights) == 1:
         comments = [*first.shown.comments, *total.comments]
         shown = replace(first.shown, exercise=total.exercise, score=total.score, comments=comments)
+        shown.tests = [*shown.tests, *(test for test in total.tests if test["name"] == QUIZ_ROW)]
+        shown.max_score = total.max_score
         return first._replace(shown=shown, title=assignment.title).html()
     summary, parts = total.copy(), {page.shown.exercise: page.shown for page in pages}
     for test in summary.tests:

@@ -60,14 +60,14 @@ def plan_of(everyone: Iterable[Standing]) -> Plan:
 
 def publish(book: Gradebook, standings: Standings, plan: Plan, author: str) -> None:
     """Carry out a plan as one change."""
-    files, name = Files(), standings.assignment.name
+    files, name, has_quiz = Files(), standings.assignment.name, standings.quiz is not None
     made: dict[str, Published | None] = {one.learner: None for one in plan.withdrawn}
     for one in plan.changed:
         assert one.result is not None
         page, linked = feedback_of(book, standings, one)
         pages = {PAGE: files.add(page.encode()), **linked}
         made[one.learner] = Published(
-            one.result.score, one.result.max_score, pages, one.versions, one.digest, comment(one.result)
+            one.result.score, one.result.max_score, pages, one.versions, one.digest, comment(one.result), has_quiz
         )
     whom = next(iter(made)) if len(made) == 1 else f"{len(made)} learners"
     with book.change(author, f"Published {standings.assignment.title} for {whom}"):

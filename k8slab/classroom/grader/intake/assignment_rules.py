@@ -1,15 +1,16 @@
-"""The ``[assignments.NAME]`` tables of ``course.toml``: exercises and their weights, deadlines, and groups."""
+"""The ``[assignments.NAME]`` tables of ``course.toml``: exercises and their weights, deadlines, groups and access."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Collection
-from datetime import date
+from datetime import date, datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import msgspec
 
+from k8slab.classroom.grader.intake.access import Access, checked_code
 from k8slab.classroom.grader.intake.sources import TABLES, read_tables
 from k8slab.classroom.grader.model.late_penalty import Rule, rule
 from k8slab.classroom.grader.model.submission import safe_name
@@ -37,6 +38,8 @@ class _Table(msgspec.Struct, forbid_unknown_fields=True):
     due: str = ""
     late: str = ""
     groups: bool = False
+    opens: str = ""
+    code: str = ""
 
 
 def read_assignments(rubrics: Path | None, exercises: Collection[str]) -> dict[str, Assignment]:
@@ -53,12 +56,39 @@ def read_assignments(rubrics: Path | None, exercises: Collection[str]) -> dict[s
     return found
 
 
-def _assignment(name: str, raw: dict[str, Any], exercises: Collection[str]) -> Assignment:
+def read_access(rubrics: Path) -> dict[str, Access]:
+    """Return the access of each exercise whose assignment has an opening time or a code. Raises K8sLabError.
+
+    It is not a part of `Assignment`, which goes into gradebooks, reports and the grader's process.
+    """
+    found: dict[str, Access] = {}
+    for name, raw in read_tables(rubrics, "assignments").items():
+        table = _table(raw)
+        if table.opens or table.code:
+            found |= dict.fromkeys(table.exercises or [name], _access(table))
+    return found
+
+
+def _table(raw: dict[str, Any]) -> _Table:
+    # TOML also allows a date without quotes.
+    times = {key: str(raw[key]) for key in ("due", "opens") if isinstance(raw.get(key), date)}
     try:
-        # TOML also allows a date without quotes.
-        table = msgspec.convert(raw | ({"due": str(raw["due"])} if isinstance(raw.get("due"), date) else {}), _Table)
+        return msgspec.convert(raw | times, _Table)
     except msgspec.ValidationError as error:
         raise K8sLabError(f"{error}. The keys are {', '.join(_Table.__struct_fields__)}") from None
+
+
+def _access(table: _Table) -> Access:
+    try:
+        opens = datetime.fromisoformat(table.opens).astimezone() if table.opens else None
+    except (ValueError, OverflowError):
+        raise K8sLabError(f"opens: {table.opens!r} is not a time such as '2026-02-10 09:00'") from None
+    return Access(opens, checked_code(table.code))
+
+
+def _assignment(name: str, raw: dict[str, Any], exercises: Collection[str]) -> Assignment:
+    table = _table(raw)
+    _access(table)
     listed = table.exercises or [name]
     weights: dict[str, float | None] = dict(listed) if isinstance(listed, dict) else dict.fromkeys(listed)
     for exercise, weight in weights.items():

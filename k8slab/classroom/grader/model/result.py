@@ -17,6 +17,10 @@ WRONG_EXERCISE, NOT_SUBMITTED, UNDECIDED = "wrong-exercise", "not-submitted", "n
 VERDICTS = ("graded", "unreadable", "timeout", "memory", "crashed", "error", WRONG_EXERCISE, NOT_SUBMITTED, UNDECIDED)
 
 
+#: The name of the row for a supervised quiz among the ``tests`` of a mark. No check can have it.
+QUIZ_ROW = "supervised quiz"
+
+
 class ExamTime(NamedTuple):
     """The start of a class exam in UTC, the minutes that the learner took, and the minutes that it lasts."""
 

@@ -16,6 +16,7 @@ from k8slab.errors import K8sLabError
 
 #: What was decided about the mark in an assignment.
 _OF_MARKS: tuple[Kind[Any], ...] = values.PUBLISHED, values.ACCEPTED, values.REPLACE
+_OF_QUIZ: tuple[Kind[Any], ...] = values.QUIZ, values.QUIZ_ATTEMPT, values.QUIZ_POINTS
 
 
 def read_definitions(book: Gradebook, with_work: Iterable[str] | None = None) -> list[Definition]:
@@ -97,9 +98,9 @@ def _pass_on(book: Gradebook, old: Definition) -> None:
 
 
 def _move_marks(book: Gradebook, old: Assignment, successor: str) -> None:
-    """Give the adjustments and published marks of a total to the assignment that takes its place."""
+    """Give the adjustments and published marks of a total, and any quiz, to the assignment that takes its place."""
     kinds: tuple[Kind[Any], ...] = values.MARK, values.WEIGHT, values.COLUMN, *_OF_MARKS
-    for kind in kinds if old.has_total else ():
+    for kind in (*kinds, *_OF_QUIZ) if old.has_total else _OF_QUIZ:
         _move(book, kind, old.name, successor)
 
 
@@ -110,7 +111,7 @@ def replace_definition(book: Gradebook, old: Definition, new: Definition) -> Non
         book.put(values.ASSIGNMENT, Key(before), None)
     book.put(values.ASSIGNMENT, Key(after), new)
     kinds: tuple[Kind[Any], ...] = values.WEIGHT, values.COLUMN, *(_OF_MARKS if before in new.subjects else ())
-    for kind in kinds:
+    for kind in (*kinds, *_OF_QUIZ):
         _move(book, kind, before, after)
     kinds = values.EXTENSION, values.EXCUSED, values.GROUP
     for subject in (one for one in old.subjects if one not in new.subjects):

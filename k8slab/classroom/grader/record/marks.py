@@ -21,6 +21,7 @@ from k8slab.classroom.grader.record.instructions import read_instructions
 from k8slab.classroom.grader.record.lateness import charge, note_manual_penalty, refund
 from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
 from k8slab.classroom.grader.record.values import Definition, ManualPoints
+from k8slab.classroom.grader.run.activity import time_notes
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 
 
@@ -94,6 +95,9 @@ def mark_of(
     if mark.verdict != NOT_SUBMITTED:
         terms = rules.instructions.terms(exercise, mark.student, mark.origin.terms)
         mark.origin = msgspec.structs.replace(mark.origin, terms=terms)
+        # The grader does not know the extra time that was given on a hub's page.
+        if (old_notes := time_notes(stored.result)) != time_notes(mark):
+            mark.flags = [*(flag for flag in mark.flags if flag not in old_notes), *time_notes(mark)]
     whole = rules.points.get(mark.student, {}).get(Key(exercise, mark.student))
     if mark.verdict == "error" and whole and whole.points is not None and not whole.submission:
         # The marker saw that the grader had failed, so their points decide the mark.

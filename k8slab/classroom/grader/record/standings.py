@@ -24,6 +24,7 @@ from k8slab.classroom.grader.record.leftovers import Leftover, find_leftovers
 from k8slab.classroom.grader.record.manual_points import PLACE, ByHand, ManualRow
 from k8slab.classroom.grader.record.marks import MarkRules, mark_of, total_mark
 from k8slab.classroom.grader.record.people import merged_ids, read_proposals
+from k8slab.classroom.grader.record.quiz_points import QuizPoints
 from k8slab.classroom.grader.record.values import Definition, Published, Version
 from k8slab.classroom.grader.run.graded_batch import StoredResult
 from k8slab.course.exercises.learner_values import identity
@@ -159,7 +160,9 @@ class Standings:
         #: The groups that were set on the assignment's page. Their members share versions and extensions.
         self.page_groups = self.instructions.groups[exercises[0]]
         with_work = (key.learner for key in (*self.results, *self.versions, *self._published))
-        self.names = dict.fromkeys([*with_work, *self.marks, *self.page_groups, *self.excused], "") | learners
+        self.quiz = QuizPoints.read(book, self.assignment.name)
+        in_quiz = self.quiz.learners if self.quiz else []
+        self.names = dict.fromkeys([*with_work, *in_quiz, *self.marks, *self.page_groups, *self.excused], "") | learners
         known = set(map(same_id, (*self.names, *self._members))) if self._rows else set()
         self._only_in_table = {rows[0].student: "" for name, rows in self._rows.items() if name not in known}
         self.names |= self._only_in_table
@@ -198,6 +201,7 @@ class Standings:
     def maximum(self) -> float:
         """The assignment's points. Without its hidden checks, they are those of uploaded feedback, or 0."""
         known = sum(weight or self.outlines[name].points for name, weight in self.assignment.weights.items())
+        known += self.quiz.settings.points if known and self.quiz else 0
         return known or max((one.max_score or 0 for one in self._published.values()), default=0)
 
     @property
@@ -235,9 +239,10 @@ class Standings:
         rows += self.rules.page_rows(learner)
         options = first or next(iter(self.results.values()), None)
         by_hand = ByHand(rows, options.unlimited, options.before_penalty) if options else ByHand(rows)
+        is_in_quiz = self.quiz is not None and learner in self.quiz.learners
         for part in parts:
-            # Points for the total need one result, for which the first exercise serves.
-            stands_in = rows and not first and part is parts[0]
+            # Points for the total or the quiz need one result, for which the first exercise serves.
+            stands_in = (rows or is_in_quiz) and not first and part is parts[0]
             if part.stored:
                 part.result = mark_of(part.stored, self.rules, by_hand)
             elif stands_in or any(row.assignment.casefold() == part.exercise.casefold() for row in rows):
@@ -247,6 +252,8 @@ class Standings:
         result = next(iter(results.values()), None)
         if results and self.assignment.has_total:
             result = total_mark(results, self.rules, by_hand)
+        if result and self.quiz:
+            self.quiz.add_to(result, learner)
         warnings = by_hand.warnings(but=by_hand.without_check()) if rows else []
         published = self._published.get(Key(self.assignment.name, learner))
         standing = Standing(learner, self.names.get(learner, ""), parts, result, published, warnings)
@@ -279,6 +286,7 @@ class Standings:
     def _concerns(self, one: Standing, by_hand: ByHand) -> Iterator[Concern]:
         if one.result:
             yield from self._unconfirmed_matches(one.result, one.learner)
+            yield from self.quiz.concerns(one.learner) if self.quiz else ()
         for part in one.parts:
             if part.result:
                 yield from attention.unsettled(part.result, part.stored, by_hand.rows_for(part.result))

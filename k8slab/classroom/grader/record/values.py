@@ -70,6 +70,35 @@ class ManualPoints(Struct):
     verdict: str = ""
 
 
+class SupervisedQuiz(Struct):
+    """The settings of an assignment's quiz on a hub. Learners can begin from ``opens`` until ``last_start``.
+
+    Pages show these times in the time ``zone``. ``is_closed`` is set when no attempt can begin or is running.
+    """
+
+    points: float
+    minutes: int
+    opens: datetime
+    last_start: datetime
+    code: str
+    zone: str = ""
+    is_closed: bool = False
+
+
+class QuizAttempt(Struct):
+    """A learner's attempt at a supervised quiz. Its replies are with its questions, which are about ``exercises``.
+
+    The numbers of questions that were ``answered`` and ``right`` are counted when it has ``ended``.
+    """
+
+    began: datetime
+    exercises: list[str]
+    asked: int
+    ended: datetime | None = None
+    answered: int = 0
+    right: int = 0
+
+
 class QuestionSet(Struct, omit_defaults=True):
     """A learner's questions about an exercise. ``items`` is the file that has them, with their keys.
 
@@ -145,7 +174,7 @@ class Published(Struct):
     """What a learner was given. ``files`` has the feedback page first, and ``versions`` the graded hub folders.
 
     ``digest`` identifies the grade and its texts. It is empty for feedback that was made elsewhere and uploaded.
-    ``comment`` goes to an LTI platform with the mark.
+    ``comment`` goes to an LTI platform with the mark. ``has_quiz`` says whether it includes a supervised quiz.
     """
 
     score: float | None
@@ -154,6 +183,7 @@ class Published(Struct):
     versions: list[str] = []
     digest: str = ""
     comment: str = ""
+    has_quiz: bool = False
 
     def is_for(self, counted: list[str]) -> bool:
         """Return whether this is the mark for some versions. Uploaded feedback names at most one of them."""
@@ -180,6 +210,10 @@ REPOSITORY = Kind("repository", str)  # exercise, item: its name; the value is t
 EXERCISE = Kind("exercise", Outline)  # exercise
 ASSIGNMENT = Kind("assignment", Definition)  # assignment
 EXTENSION = Kind("extension", Terms)  # assignment, learner
+EXAM_OPENED = Kind("exam opened", datetime)  # exercise, learner; the value is when a hub admitted them
+QUIZ = Kind("quiz", SupervisedQuiz)  # assignment
+QUIZ_ATTEMPT = Kind("quiz attempt", QuizAttempt)  # assignment, learner
+QUIZ_POINTS = Kind("quiz points", float)  # assignment, learner; a person's points replace those of the attempt
 GROUP = Kind("group", str)  # assignment, learner
 UPLOAD = Kind("upload", Upload)  # assignment, item: the file's name
 VERSION = Kind("version", Version)  # exercise, learner, item: the number
@@ -202,6 +236,9 @@ DECISIONS: tuple[Kind[Any], ...] = (
     ACCEPTED,
     PATHS,
     EXTENSION,
+    EXAM_OPENED,
+    QUIZ_ATTEMPT,
+    QUIZ_POINTS,
     EXCUSED,
     GROUP,
     PUBLISHED,
