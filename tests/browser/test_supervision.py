@@ -9,7 +9,7 @@ import pytest
 from k8slab.classroom.grader.intake.sources import bundled_solutions
 from k8slab.classroom.grader.jail import isolation
 from k8slab.classroom.grader.model.quiz import SUPERVISED
-from k8slab.classroom.grader.record import question_sets
+from k8slab.classroom.grader.record import question_sets, values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
 from k8slab.course.structure.release import read_exercise, with_version
 from k8slab.kernel.hub import write_hub
@@ -191,10 +191,15 @@ def test_a_reply_survives_a_restart_of_the_service(chromium, hub):
 def test_a_learner_opens_an_exam_with_its_code(chromium, hub):
     write_exam(source := hub.folder / "with-exam", f'opens = "2020-03-10 09:00"\ncode = "{CODE}"\n')
     write_hub(hub.folder / "hub", source)
+    with open_gradebook(hub.data) as book, book.change("", ""):
+        now = datetime.now(UTC)
+        book.put(values.QUIZ, Key(NAME), values.SupervisedQuiz(6, 20, now, now + timedelta(hours=1), CODE))
     page = log_in(chromium, hub, "learner", hub.url)
     card = page.locator(".k8slab-home .is-class")
+    link = card.get_by_role("link", name="Supervised quiz")
+    assert link.get_attribute("href", timeout=300_000) == f"/services/k8slab/quiz/{NAME}?language=en"
     card.get_by_role("link", name="Midterm").click()
-    expect(page.get_by_text("You do not have this exam yet")).to_be_visible()
+    expect(page.locator("p", has_text="You do not have this exam yet")).to_be_visible()
     page.locator(".lm-DockPanel-tabBar .lm-TabBar-tab").first.click()
     card.get_by_label("Access code").fill("maple-4712")
     page.keyboard.press("Enter")

@@ -90,10 +90,13 @@ async function follow(
     if (!mayClose || !(await navigate(app, path))) openBrowserTab(path);
     return;
   }
+  // A hub replaces an exam's placeholder on disk, while the learner may still have it open.
+  const placeholder = tracker.find(
+    ({ context, model }) => context.path === path && model?.getMetadata("k8slab")?.placeholder,
+  );
+  if (placeholder !== from) placeholder?.dispose();
   const opened = await app.commands.execute("docmanager:open", { path, options: { mode: "tab-after", ref: from.id } });
   if (!opened) return;
-  // A hub replaces an exam's placeholder on disk, while the learner may still have it open.
-  if (opened.model?.getMetadata?.("k8slab")?.placeholder) await opened.context.revert();
   restartFinishedReview(opened);
   const done = await finished(app, tracker, rootOf(from));
   const closing = [...new Set(isLeaving ? [from, ...done] : done)].filter(({ context }) => context.path !== path);
