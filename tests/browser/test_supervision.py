@@ -209,6 +209,7 @@ def test_a_learner_opens_an_exam_with_its_code(chromium, hub):
     assert list(folder.glob("*.py")) == []
     card.get_by_label("Access code").fill(CODE)
     page.keyboard.press("Enter")
+    page.get_by_role("button", name="Start the exercise").click()
     expect(page.get_by_role("button", name="Start the exam")).to_be_visible(timeout=120_000)
     shot(page, "exam-opened")
     page.context.close()

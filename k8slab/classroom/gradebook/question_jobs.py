@@ -35,7 +35,10 @@ class QuestionJob:
 
     def __init__(self, book: Gradebook, standings: Standings, request: QuestionRequest) -> None:
         self._book, self._request, self._title = book, request, standings.assignment.title
-        self.batch = QuizBatch(request.purpose, request.count, [], _new_seed(), request.with_scenes)
+        # The reference solution's questions set a supervised quiz's kinds, so all its jobs need the same seed for them.
+        spares = [question_sets.spare_set(book, name) for name in standings.outlines if request.purpose == SUPERVISED]
+        seed = next((spare.seed for spare in spares if spare), None) or _new_seed()
+        self.batch = QuizBatch(request.purpose, request.count, [], seed, request.with_scenes)
         self.files: dict[str, Path | str] = {}
         self.ungraded: dict[str, str] = {}
         #: For each hand-in of the batch: its work, and the set that it had when the job began.

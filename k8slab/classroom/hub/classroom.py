@@ -99,10 +99,11 @@ class Classroom:
             self.site.follow(book)
             quiz_schedule.make_due_questions(book, self.site.runner, learners, datetime.now(UTC))
 
-        run = partial(asyncio.get_running_loop().run_in_executor, self._readers, self._with_gradebook)
+        loop = asyncio.get_running_loop()
         try:
-            if await run(open_quizzes):
-                await run(partial(prepare, (await self.roster.members()).learners))
+            if await loop.run_in_executor(self._readers, self._with_gradebook, open_quizzes):
+                learners = (await self.roster.members()).learners
+                await loop.run_in_executor(self._readers, self._with_gradebook, partial(prepare, learners))
         except (K8sLabError, OSError) as error:
             app_log.error("k8slab cannot prepare or close supervised quizzes: %s", error)
 

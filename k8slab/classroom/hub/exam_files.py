@@ -42,7 +42,8 @@ def public_course(source: Path | None, exercises: Sequence[str], private: Path) 
         whole = scratch / "course"
         release_course(source, whole)
         for code, root in {ENGLISH: whole, **{code: whole / code for code in editions(whole)}}.items():
-            for entry in filter(None, map(read_course(root).entry, exercises)):
+            course = read_course(root)
+            for entry in (one for one in course.entries if set(course.names(one.name)).intersection(exercises)):
                 _keep_private(entry, whole, private)
                 with using(code):
                     storage.write(entry.path, _placeholder(entry), sync=False)

@@ -32,7 +32,8 @@ def remaining_access(
     if not names:
         return None
     access = restricted[names[0]]
-    return Access(access.opens) if all(book.get(values.EXAM_OPENED, Key(one, learner)) for one in names) else access
+    opened = [book.get(values.EXAM_OPENED, Key(name, learner)) for name in names]
+    return Access(access.opens) if all(opened) else access
 
 
 def open_exam(
@@ -49,7 +50,7 @@ def open_exam(
     with book.change(login, f"Opened the exam {definition.assignment.title}", is_fixed=True):
         for key in (Key(one, learner) for one in exercises):
             book.put(values.EXAM_OPENED, key, book.get(values.EXAM_OPENED, key) or now)
-    files, extra = {}, extra_time(book, definition, learner)
+    files, extra = dict[str, bytes](), extra_time(book, definition, learner)
     for exercise in exercises:
         files |= exam_files.read_files(book.folder / hidden_checks.FOLDER / exam_files.FOLDER, exercise)
     for path in [one for one in files if extra and one.endswith(f"/{assessment.FILE}")]:

@@ -9,10 +9,13 @@ pytest.importorskip("jupyterhub")
 
 from k8slab.base.hub_client.protocol import Refused
 from k8slab.classroom.gradebook import quiz_schedule
+from k8slab.classroom.gradebook.question_jobs import QuestionJob
 from k8slab.classroom.grader.model.quiz import SUPERVISED
 from k8slab.classroom.grader.record import question_sets, values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
+from k8slab.classroom.grader.record.definitions import find_definition
 from k8slab.classroom.grader.record.quiz_attempts import close_if_over, open_quizzes
+from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.hub.classroom import Classroom
 from k8slab.classroom.hub.learner_quiz import LearnerQuiz
 from k8slab.explain.quiz import model
@@ -171,6 +174,13 @@ def test_questions_are_made_when_the_quiz_is_added_and_once_before_it_opens(sitt
         for minute, count in ((-61, 1), (-60, 2), (-59, 2)):
             quiz_schedule.make_due_questions(book, site.runner, ["d"], OPENS + timedelta(minutes=minute))
             assert [job.learners for job in sitting.jobs] == [tuple("abcd")] * count
+
+
+def test_later_jobs_take_the_kinds_from_the_same_reference_questions(sitting):
+    with open_gradebook(sitting.room.site.folder) as book:
+        question_sets.put_spare_set(book, NAME, question_sets.new_set(book, items(40), seed=7))
+        standings = Standings(book, find_definition(book, NAME), {})
+        assert QuestionJob(book, standings, sitting.jobs[0]).batch.seed == 7
 
 
 def test_wrong_settings_are_refused(sitting):
