@@ -1,7 +1,6 @@
 """Supervised work on a real JupyterHub: a quiz about each learner's hand-in, and an exam with an access code."""
 
 import json
-import os
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -35,13 +34,6 @@ POST = """async (form) => {
   const response = await fetch(location.href, { method: "POST", body: new URLSearchParams(form), headers });
   return `${response.status} ${await response.text()}`;
 }"""
-
-
-def shot(page, name):
-    if folder := os.environ.get("SHOTS"):
-        for scheme in ("dark", "light"):
-            page.emulate_media(color_scheme=scheme)
-            page.screenshot(path=f"{folder}/hub-{name}-{scheme}.png")
 
 
 @pytest.fixture
@@ -100,7 +92,6 @@ def test_a_learner_takes_the_supervised_quiz(chromium, hub):
     hub.client("learner-1").hand_in(NAME, json.dumps(notebook).encode())
     you = Instructor(log_in(chromium, hub, INSTRUCTOR, f"{hub.pages}supervision?name={NAME}"))
     you.page.get_by_label("Opens").wait_for()
-    shot(you.page, "new")
     set_quiz(you, 120, 130)
     row = you.page.locator("#attempts tr", has_text="learner-1")
     expect(row).to_contain_text("own work", timeout=300_000)
@@ -109,7 +100,6 @@ def test_a_learner_takes_the_supervised_quiz(chromium, hub):
     learner, other = (log_in(chromium, hub, login, url) for login in ("learner-1", "learner-2"))
     begin(learner, CODE)
     expect(learner.get_by_role("alert")).to_have_text("This has not opened yet.")
-    shot(learner, "early")
     set_quiz(you, -5, 30)
     assert learner.evaluate(POST, {"action": "begin"}).startswith("403")
     begin(learner, "maple-4712")
@@ -123,7 +113,6 @@ def test_a_learner_takes_the_supervised_quiz(chromium, hub):
     given = [str(key.answer) for key in keys[:2]]
     assert replies(learner)[:2] == given and len(keys) == 3
     assert learner.locator(".k8s-quiz-key, .k8s-quiz-right").count() == 0 and CODE not in learner.content()
-    shot(learner, "running")
     for scheme in ("dark", "light"):
         learner.emulate_media(color_scheme=scheme)
         assert accessibility(learner.locator("html")) == []
@@ -137,7 +126,6 @@ def test_a_learner_takes_the_supervised_quiz(chromium, hub):
     begin(other, CODE)
     expect(other.locator("form.reply")).to_have_count(3)
     assert kinds(hub, "learner-2") == kinds(hub, "learner-1")
-    shot(other, "chinese")
 
     learner.reload()
     assert replies(learner)[:2] == given
@@ -150,19 +138,15 @@ def test_a_learner_takes_the_supervised_quiz(chromium, hub):
     set_quiz(you, -5, -1)
     expect(you.page.locator("#attempts header")).to_contain_text("1 finished 1 running")
     expect(you.page.locator("#attempts tr", has_text="learner-2")).to_contain_text("the reference solution")
-    shot(you.page, "supervision")
     you.audit()
     other.evaluate(POST, {"action": "finish"})
     you.go("Refresh")
     expect(row).to_contain_text("4 of 6")
-    you.go("learner-1")
-    shot(you.page, "marking")
     learner.reload()
     assert learner.locator(".k8s-quiz").count() == 0
     you.publish("Will change: 1.")
     learner.reload()
     expect(learner.locator(".k8s-quiz-passed")).to_have_count(2)
-    shot(learner, "answers")
     assert you.errors == []
     for page in (learner, other, you.page):
         page.context.close()
@@ -204,12 +188,10 @@ def test_a_learner_opens_an_exam_with_its_code(chromium, hub):
     card.get_by_label("Access code").fill("maple-4712")
     page.keyboard.press("Enter")
     expect(card.get_by_role("status")).to_have_text("The access code is wrong.")
-    shot(page, "exam")
     (folder,) = hub.folder.glob("home/learner/*/exercises/midterm")
     assert list(folder.glob("*.py")) == []
     card.get_by_label("Access code").fill(CODE)
     page.keyboard.press("Enter")
-    page.get_by_role("button", name="Start the exercise").click()
+    page.locator(".jp-CodeCell", has_text="import Exam").locator(".cm-content").press("Shift+Enter")
     expect(page.get_by_role("button", name="Start the exam")).to_be_visible(timeout=120_000)
-    shot(page, "exam-opened")
     page.context.close()
