@@ -1,6 +1,9 @@
 // Saves each reply of a supervised quiz at once, and counts down (`k8slab/classroom/hub/templates/quiz.html`).
 // The hub's clock decides when the time is up. This script only shows it.
 
+// The export makes this file a module, so that its names do not clash with those of other scripts.
+export {};
+
 const TIMEOUT_MILLISECONDS = 10_000;
 const RETRY_MILLISECONDS = 2000;
 const TYPING_MILLISECONDS = 400;
