@@ -90,6 +90,11 @@ async function follow(
     if (!mayClose || !(await navigate(app, path))) openBrowserTab(path);
     return;
   }
+  // A hub replaces an exam's placeholder on disk, while the learner may still have it open.
+  const placeholder = tracker.find(
+    ({ context, model }) => context.path === path && model?.getMetadata("k8slab")?.placeholder,
+  );
+  if (placeholder !== from) placeholder?.dispose();
   const opened = await app.commands.execute("docmanager:open", { path, options: { mode: "tab-after", ref: from.id } });
   if (!opened) return;
   restartFinishedReview(opened);
