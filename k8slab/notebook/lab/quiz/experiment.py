@@ -9,11 +9,12 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from k8slab.explain.analysis.fields import steps
+from k8slab.explain.analysis.fields import field as value_of
+from k8slab.explain.analysis.fields import matches, steps
 from k8slab.explain.analysis.graph import Key
 from k8slab.explain.quiz.model import Form, Reply
 from k8slab.explain.what_if.paths import Item, with_value
-from k8slab.notebook.lab.quiz.work import SCALABLE, Manifests, Work
+from k8slab.notebook.lab.quiz.work import APART, SCALABLE, Manifests, Work
 
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
@@ -128,9 +129,12 @@ class Experiment:
     waits: bool = True
     places_pods: bool = False
 
-    def opening(self) -> list[str]:
-        """Return the sentences about scaling."""
-        return [f"You scale `{key.name}` to {count} replicas." for key, count in self.replicas.items()]
+    def opening(self, manifests: Manifests) -> list[str]:
+        """Return the sentences about the manifests that are applied but not shown, and about scaling."""
+        sentences = ["The other objects that they refer to exist."] if len(manifests) > len(self.shown) else []
+        for key, count in self.replicas.items():
+            sentences.append(f"You set the number of replicas of `{key.name}` to {count}.")
+        return sentences
 
 
 class Case(NamedTuple):
@@ -170,8 +174,11 @@ def scaled(work: Work, key: Key, rng: Random, least: int = 3) -> tuple[int, dict
     """Return a number of replicas for an experiment, and the scaling that it needs. The user's own is kept often."""
     if key.kind not in SCALABLE:
         return 1, {}
-    own = work[key].get("spec", {}).get("replicas", 1)
+    own, spec = work[key].get("spec", {}).get("replicas", 1), work.pod_spec(key)
     count = own if least <= own <= 10 and rng.random() < 0.3 else rng.randint(least, 7)
+    # Each of the three workers has room for only one such Pod.
+    if value_of(spec, APART) or any(matches(spec, "containers[].ports[].hostPort")):
+        count = 3
     return count, {} if count == own else {key: count}
 
 

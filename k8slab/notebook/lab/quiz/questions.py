@@ -130,7 +130,7 @@ class _Maker:
     idea: str
     asked: set[str]
     _ideas: Counter[str] = field(default_factory=Counter)
-    _tries: Counter[tuple[Kind, str, str]] = field(default_factory=Counter)
+    _failures: Counter[str] = field(default_factory=Counter)
     _answers: set[tuple[str, Kind, Reply]] = field(default_factory=set)
 
     def questions(self, count: int, kinds: Sequence[Kind]) -> Iterator[Question]:
@@ -150,15 +150,16 @@ class _Maker:
                 return
 
     def _question(self, kind: Kind) -> Question | None:
-        for experiment, part in islice(self._candidates(kind), _ATTEMPTS):
-            self._tries[kind, experiment.idea, experiment.told] += 1
+        for attempt, (experiment, part) in enumerate(islice(self._candidates(kind), _ATTEMPTS)):
             with suppress(Unfair, K8sLabError), seldom():
                 question = self._made(kind, experiment, part)
-                # The same line or number again could be answered from memory.
+                # The same answer again could be given from memory. With other values, a number may return at last.
                 answer = experiment.question or experiment.idea, kind, question.answer
-                if question.text not in self.asked and answer not in self._answers:
+                may_return = question.item.prompt.form == "number" and attempt >= _ATTEMPTS // 2
+                if question.text not in self.asked and (may_return or answer not in self._answers):
                     self._answers.add(answer)
                     return question
+            self._failures[experiment.idea] += 1
         return None
 
     def _candidates(self, kind: Kind) -> Iterator[tuple[Experiment, Change | Cause | None]]:
@@ -166,8 +167,8 @@ class _Maker:
         for _round in range(_ATTEMPTS):
             found = [one for one in experiments(self.work, self.rng) if self.idea in ("", one.idea)]
             self.rng.shuffle(found)
-            # An experiment that was tried in vain waits until the others have had their turn.
-            found.sort(key=lambda one: self._ideas[one.idea] + self._tries[kind, one.idea, one.told])
+            # An idea that was tried in vain waits until the others have had their turn.
+            found.sort(key=lambda one: self._ideas[one.idea] + self._failures[one.idea])
             for one in found:
                 parts = self._parts(kind, one)
                 if parts and len(Listing(self.work.manifests, one.shown).lines) <= MAX_LINES:
@@ -213,7 +214,7 @@ class _Maker:
     def _variation(self, experiment: Experiment, manifests: Manifests, change: Change) -> Question:
         changed, listing = change.applied(manifests), Listing(manifests, experiment.shown)
         edit = listing.edit_to(Listing(changed, experiment.shown))
-        if max(edit.removed, len(edit.added)) > MAX_ADDED:
+        if len(edit.added) > MAX_ADDED:
             raise Unfair("the change is too long")
         run = self._run(experiment, changed)
         if not change.is_harmless and run.result.value == self._run(experiment, manifests).result.value:
@@ -233,7 +234,9 @@ class _Maker:
         for key, path in cause.also:
             lines += listing.lines_of(key, path)
         told = [experiment.told.format(value=result.value)] if experiment.expected is None else []
-        sentences = (*_situation(experiment, result, False), *told, cause.question)
+        # A fact, such as a port, could point to the line. A question that states the result itself does not need it.
+        stated = result if experiment.expected is None else result._replace(facts=())
+        sentences = (*_situation(experiment, manifests, stated, False), *told, cause.question)
         prompt = Prompt("find", "line", sentences, listing.masked(SecretMask(trial.lab.cluster).log))
         key_ = Key(lines[0], experiment.idea, result.explanation, tuple(dict.fromkeys(lines[1:])), course=result.course)
         return Question(Item(prompt, key_), trial.lab, trial.since, experiment, manifests, result)
@@ -257,7 +260,7 @@ class _Maker:
         mask = SecretMask(broken.lab.cluster).log
         sentences = (
             "One line of these manifests was changed before they were applied to a new cluster.",
-            *experiment.opening(),
+            *experiment.opening(manifests),
             *experiment.sentences,
             experiment.told.format(value=symptom.value),
             "Find the change with kubectl, and fix it.",
@@ -294,13 +297,13 @@ def _place(part: Change | Cause) -> tuple[ObjectKey, Path]:
     return part.place if isinstance(part, Cause) else (part.key, part.path)
 
 
-def _situation(experiment: Experiment, result: Result, is_changed: bool) -> list[str]:
+def _situation(experiment: Experiment, manifests: Manifests, result: Result, is_changed: bool) -> list[str]:
     """Return the sentences that say what happens."""
     if is_changed:
         sentences = ["You make the marked change, and apply the manifests to a new cluster."]
     else:
         sentences = ["You apply these manifests to a new cluster."]
-    sentences += experiment.opening()
+    sentences += experiment.opening(manifests)
     if experiment.waits and any(key.kind in LONG_RUNNING for key in experiment.shown):
         sentences.append("All Pods become ready.")
     return [*sentences, *result.facts, *experiment.sentences]
@@ -314,7 +317,7 @@ def _measuring(
     mask = SecretMask(trial.lab.cluster).log
     if edit is not None:
         edit = Edit(edit.line, edit.removed, tuple(map(mask, edit.added)))
-    sentences = (*_situation(experiment, result, edit is not None), experiment.question)
+    sentences = (*_situation(experiment, manifests, result, edit is not None), experiment.question)
     if isinstance(result.value, int) and experiment.most and result.value > experiment.most:
         raise Unfair("the answer cannot be clicked")
     prompt = Prompt(kind, experiment.form, sentences, listing.masked(mask), edit, experiment.choices, experiment.most)

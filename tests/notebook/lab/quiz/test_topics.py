@@ -49,9 +49,9 @@ ROLLING = "spec.strategy.rollingUpdate"
     ("manifest", "words", "path", "value", "expected"),
     [
         # The documentation of Deployments: `maxUnavailable` is rounded down, and `maxSurge` up.
-        (deployment(), "worst moment", f"{ROLLING}.maxUnavailable", "50%", 3),
-        (deployment(), "wait for that image", f"{ROLLING}.maxSurge", "30%", 3),
-        (deployment(), "worst moment", "spec.strategy.type", "Recreate", 0),
+        (deployment(), "lowest number", f"{ROLLING}.maxUnavailable", "50%", 3),
+        (deployment(), "ErrImagePull", f"{ROLLING}.maxSurge", "30%", 3),
+        (deployment(), "lowest number", "spec.strategy.type", "Recreate", 0),
         # The documentation of budgets: 50% of 7 Pods is 4.
         (SAMPLES["Disruption budgets"], "evictions", "spec.minAvailable", "50%", 3),
         (SAMPLES["Jobs"], "gives up", "spec.backoffLimit", 2, 3),

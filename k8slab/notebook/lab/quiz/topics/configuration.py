@@ -42,7 +42,7 @@ def of_settings(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     if not uses:
         return
     use, (count, replicas) = rng.choice(uses), scaled(work, key, rng)
-    deleted, source = rng.randint(1, count - 1), use.source.name
+    deleted, source = rng.randint(2, count - 1), use.source.name
     common = partial(Experiment, IDEA, [key, use.source], replicas=replicas, most=count)
     changes, causes = [], []
     if use.mount:

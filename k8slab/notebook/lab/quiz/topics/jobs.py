@@ -44,7 +44,7 @@ def of_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     if work.pod_spec(key).get("restartPolicy") == "Never" and spec.get("parallelism", 1) == 1:
         changes = [Change(key, at("spec.backoffLimit"), value) for value in (0, 1, 2, 3, 4, 5)]
         yield common(
-            ["Suppose that every Pod fails at once."],
+            ["Suppose that every Pod fails immediately, whatever its command."],
             "How many Pods does the Job create before it gives up?",
             "The number of Pods that the Job creates before it gives up is {value}.",
             partial(_attempts, key),
@@ -57,13 +57,13 @@ def of_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         Change(key, at(f"spec.{name}"), value) for name in ("completions", "parallelism") for value in (2, 3, 4, 5, 7)
     ]
     yield common(
-        [f"Suppose that every Pod works for {minutes} minutes and then succeeds."],
+        [f"Suppose that every Pod works for {minutes} minutes and succeeds, whatever its command."],
         f"How many Pods has the Job created after {rounds * minutes - minutes // 2} minutes?",
         "",
         partial(_progress, key, minutes, rounds),
         prepare=partial(_running, key, f"sleep {minutes * _MINUTE}"),
         changes=changes,
-        obvious=[1],
+        obvious=[1, spec.get("completions", 1)],
     )
 
 
@@ -78,7 +78,7 @@ def _attempts(key: Key, trial: Trial) -> Result:
     return Result(
         count,
         (
-            f"`backoffLimit` is {limit}. It counts the retries, so the first attempt comes on top.",
+            f"`backoffLimit` is {limit}. It counts the retries after the first attempt, and its default is 6.",
             "With `restartPolicy: Never`, each attempt is a new Pod.",
         ),
     )
@@ -97,7 +97,7 @@ def _progress(key: Key, minutes: int, rounds: int, trial: Trial) -> Result:
     return Result(
         count,
         (
-            f"`parallelism` is {parallel}, and the Job is in its round number {rounds} of Pods.",
+            f"`parallelism` is {parallel}, so up to that many Pods start every {minutes} minutes.",
             f"It creates no more Pods than its `completions`, which is {spec.completions}.",
         ),
     )
@@ -121,7 +121,11 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     common = partial(Experiment, _CRON_JOBS, [key], waits=False, held=[key], most=_MAX_JOBS)
     watch = partial(_watch, key, start, minutes)
     succeeding = partial(_running, key, "true")
-    watched = f"You watch it for {minutes} minutes." if minutes < 180 else f"You watch it for {minutes // 60} hours."
+    watched = (
+        f"You watch the CronJob for {minutes} minutes."
+        if minutes < 180
+        else f"You watch the CronJob for {minutes // 60} hours."
+    )
     schedules = [
         "*/20 * * * *",
         "0,45 * * * *",
@@ -138,7 +142,7 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         partial(_scheduled, key, watch),
         prepare=succeeding,
         changes=[Change(key, at("spec.schedule"), one) for one in schedules],
-        obvious=[0],
+        obvious=[0, minutes, minutes // 60],
     )
     history = [Change(key, at("spec.successfulJobsHistoryLimit"), value) for value in (0, 1, 2, 4, 5)]
     if job.get("ttlSecondsAfterFinished") is None:
@@ -150,7 +154,7 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             prepare=succeeding,
             changes=history,
             causes=[Cause("Which line removes the others?", history[-1])],
-            obvious=[0],
+            obvious=[0, minutes, minutes // 60],
         )
     if not job.get("activeDeadlineSeconds"):
         policies = [Change(key, at("spec.concurrencyPolicy"), one) for one in ("Allow", "Forbid", "Replace")]
@@ -162,7 +166,7 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             prepare=partial(_running, key, "sleep infinity"),
             changes=policies,
             causes=[Cause("Which line keeps it from creating more?", policies[0])],
-            obvious=[0],
+            obvious=[0, minutes, minutes // 60],
         )
 
 

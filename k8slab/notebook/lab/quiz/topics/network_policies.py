@@ -126,7 +126,7 @@ def of_policy(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             for name, labels in namespaces.items()
             if labels and name in used
         ]
-        legend = "The network plugin enforces them. A Pod is written as its namespace and its labels."
+        legend = "The network plugin enforces NetworkPolicies. Below, a Pod is written as its namespace and its labels."
         run = partial(_allowed, connections, namespaces)
         return Experiment(IDEA, shown, [legend, *facts, *numbered(cases), *ending], question, "", run, **more)
 

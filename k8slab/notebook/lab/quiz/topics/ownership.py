@@ -23,7 +23,7 @@ def of_labels(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     if not selector or field(work[key], "spec.selector.matchExpressions"):
         return
     count, replicas = scaled(work, key, rng)
-    label, number = rng.choice(list(labels)), rng.randint(1, min(count - 1, 3))
+    label, number = rng.choice(list(labels)), rng.randint(2, min(count - 1, 4))
     changes, causes = [], []
     if label not in selector or len(selector) > 1:
         changes.append(Change(key, at(_SELECTOR, label), None if label in selector else labels[label]))
@@ -33,12 +33,17 @@ def of_labels(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         other = Change(key, at(_SELECTOR), {"owner": "x"}).applied(other)
         proof = Change(key, ("spec",), other[key]["spec"])
         causes.append(
-            Cause("Which line causes the extra Pods?", proof, [(key, at("spec.selector"))], (key, at(_SELECTOR, label)))
+            Cause(
+                "Which line explains why further Pods were created?",
+                proof,
+                [(key, at("spec.selector"))],
+                (key, at(_SELECTOR, label)),
+            )
         )
     yield Experiment(
         "Labels and selectors",
         [key],
-        [f"On {number} of the Pods, you change the label `{label}` to `debug`."],
+        [f"On {number} of the Pods, you change the value of the label `{label}` to `debug`."],
         "A minute later, how many Pods exist that were made from this manifest?",
         "A minute later, the number of Pods that were made from this manifest is {value}.",
         partial(_after_relabelling, key, label, number),

@@ -90,7 +90,9 @@ def of_binding(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             changes += [Change(role, at(f"{path}.{part}"), [*values, one]) for one in more if one not in values]
     sentences = [who, *numbered(cases)]
     run = partial(_allowed, cases)
-    yield Experiment(IDEA, shown, sentences, "How many of them are allowed?", "", run, most=len(cases), changes=changes)
+    yield Experiment(
+        IDEA, shown, sentences, "How many of these commands print `yes`?", "", run, most=len(cases), changes=changes
+    )
 
     if not granted:
         return
@@ -117,8 +119,8 @@ def of_binding(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
                 [(key, at("roleRef"))],
             )
         )
-    yield single(sentences=[who, *numbered([case(request)]), "It is allowed."], causes=causes, expected=1)
-    yield single(sentences=[who, *numbered([case(request)])], told="It is forbidden.", faults=faults, healthy=1)
+    yield single(sentences=[who, *numbered([case(request)]), "It prints `yes`."], causes=causes, expected=1)
+    yield single(sentences=[who, *numbered([case(request)])], told="It prints `no`.", faults=faults, healthy=1)
 
 
 def _identity(subject: Manifest, namespace: str) -> tuple[list[str], str]:
@@ -128,13 +130,13 @@ def _identity(subject: Manifest, namespace: str) -> tuple[list[str], str]:
         home = subject.get("namespace") or namespace
         return [
             f"--as=system:serviceaccount:{home}:{name}"
-        ], f"The ServiceAccount `{name}` of `{home}` asks `kubectl auth can-i` about this:"
+        ], f"You run `kubectl auth can-i` as the ServiceAccount `{name}` of the namespace `{home}`:"
     if subject.get("kind") == "Group":
         return [
             "--as=member",
             f"--as-group={name}",
-        ], f"A member of the group `{name}` asks `kubectl auth can-i` about this:"
-    return [f"--as={name}"], f"The user `{name}` asks `kubectl auth can-i` about this:"
+        ], f"You run `kubectl auth can-i` as a member of the group `{name}`:"
+    return [f"--as={name}"], f"You run `kubectl auth can-i` as the user `{name}`:"
 
 
 def _requests(rules: list[Any], home: str, rng: Random) -> tuple[list[_Request], list[_Request]]:
@@ -149,7 +151,7 @@ def _requests(rules: list[Any], home: str, rng: Random) -> tuple[list[_Request],
                 namespace = home if SCHEME.resource(resource.partition("/")[0]).namespaced else ""
             except K8sLabError:
                 continue
-            usable = ("get", "patch", "delete") if name else _VERBS
+            usable = ("get", "create") if "/" in resource else ("get", "patch", "delete") if name else _VERBS
             granted += [_Request(verb, resource, namespace, name) for verb in verbs if verb in usable]
             others += [_Request(verb, resource, namespace, name) for verb in usable if verb not in verbs]
             others += [_Request(verb, resource, namespace, "other") for verb in verbs[:1] if name]

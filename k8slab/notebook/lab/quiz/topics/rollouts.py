@@ -17,6 +17,7 @@ from k8slab.notebook.lab.quiz.trial import STARTING, Trial
 from k8slab.notebook.lab.quiz.work import Work
 
 IDEA = "Rolling updates"
+_DEFAULTS = "Unless a manifest sets them, `maxUnavailable` and `maxSurge` are 25%."
 _MISSING_TAG = "registry.invalid/missing:1"
 _TYPE, _PARTITION = at("spec.strategy.type"), at("spec.updateStrategy.rollingUpdate.partition")
 _UNAVAILABLE, _SURGE = (at(f"spec.strategy.rollingUpdate.{name}") for name in ("maxUnavailable", "maxSurge"))
@@ -39,15 +40,15 @@ def of_deployment(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     common = partial(Experiment, IDEA, [key], replicas=replicas, most=count)
     yield common(
         ["You start an update with `kubectl rollout restart`, and the new Pods work."],
-        "How many Pods are ready at the worst moment?",
-        "At the worst moment, the number of ready Pods is {value}.",
+        "What is the lowest number of ready Pods during the update?",
+        "The lowest number of ready Pods during the update is {value}.",
         partial(_fewest_ready, key),
         changes=fewer,
         causes=deciding,
     )
     yield common(
-        ["You update the image to one that does not exist."],
-        "Five minutes later, how many Pods wait for that image?",
+        ["You change the first container's image to one that does not exist."],
+        "Five minutes later, how many Pods have `ErrImagePull` or `ImagePullBackOff`?",
         "",
         partial(_waiting, key),
         changes=[*fewer, *more],
@@ -66,7 +67,11 @@ def _limits(deployment: Any) -> tuple[int, int, list[str]]:
     exact = f"{int(value.rstrip('%')) * count / 100:g}"
     if unavailable > float(exact):
         return surge, unavailable, ["Both limits come to 0, so Kubernetes lets one Pod be unavailable."]
-    return surge, unavailable, [f"`maxUnavailable` is {value} of {count}, which is {exact}. It is rounded down."]
+    return (
+        surge,
+        unavailable,
+        [_DEFAULTS, f"`maxUnavailable` is {value} of {count}, or {exact}, rounded down to {unavailable}."],
+    )
 
 
 def _fewest_ready(key: Key, trial: Trial) -> Result:
@@ -130,7 +135,7 @@ def of_stateful_set(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         obvious=[count],
     )
     yield common(
-        ["You update the image to one that does not exist."],
+        ["You change the first container's image to one that does not exist."],
         "Five minutes later, how many Pods are ready?",
         "",
         partial(_left_ready, key),

@@ -83,8 +83,10 @@ def of_routes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         most=len(cases),
         changes=changes if path != at("spec.none") else [],
     )
+    if len(rules) < 2:
+        return
     one = [case(host, rule.path if rule.type == "Exact" else f"{rule.prefix}/7")]
-    cause = Cause("Which line has the path that matches it?", Change(key, path, "/elsewhere"))
+    cause = Cause("Which line has the path of the rule that gets it?", Change(key, path, "/elsewhere"))
     yield common([*intro, *numbered(one)], "", run=partial(_routed, one), causes=[cause], expected=1)
 
 

@@ -63,11 +63,11 @@ def of_endpoints(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     question, told = "How many ready endpoints does the Service have?", "The number of ready endpoints is {value}."
     if len(workloads) > 1:
         yield common([], question, told, partial(_endpoints, key, workloads), changes=changes, causes=causes)
-    label, number = rng.choice(list(work.pod_labels(chosen[0]))), rng.randint(1, count - 1)
+    label, number = rng.choice(list(work.pod_labels(chosen[0]))), rng.randint(2, count - 1)
     if chosen[0].kind != "StatefulSet":
         yield common(
             [
-                f"On {number} of the Pods of `{chosen[0].name}`, you change the label `{label}` to `debug`.",
+                f"On {number} of the Pods of `{chosen[0].name}`, you set the label `{label}` to `debug`.",
                 "You wait until all Pods are ready.",
             ],
             question,
@@ -103,11 +103,11 @@ def _endpoints(key: Key, workloads: list[Key], trial: Trial, loose: tuple[str, .
     reasons = [f"The Service selects every ready Pod with `{pairs(trial.get(key).spec.selector)}`, whoever owns it."]
     explained = sum(name in names for name in loose)
     if loose:
-        reasons.append(f"Of the Pods that no longer have an owner, it selects {explained}.")
+        reasons.append(f"The number of those that no longer have an owner is {explained}.")
     for one in workloads:
         pods = trial.pods(one)
         count = sum(pod.metadata.name in names for pod in pods)
-        reasons.append(f"Of the Pods of `{one.name}`, it selects {count} of {len(pods)}.")
+        reasons.append(f"The number of those that belong to `{one.name}` is {count}.")
         explained += count
     if explained != len(names):
         raise Unfair("the Service selects Pods that the question does not show")
@@ -197,11 +197,22 @@ def of_connections(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         form="choice",
         choices=_OUTCOMES,
         changes=changes,
-        causes=[Cause("Which line decides the port on which the connection arrives in the Pod?", sending, named)],
         faults=[wrong_target, Change(key, at("spec.selector", label), f"{selector[label]}s")],
         healthy=_ANSWERED,
         obvious=[_ANSWERED],
     )
+
+    # With a number that only `targetPort` has, the line could be found without understanding it.
+    if not isinstance(target, int) or any(one.get("containerPort") == target for _path, one in declared):
+        yield common(
+            "Ports of Services",
+            sentences=[f"A Pod in the same namespace connects to `{address}`.", _ANSWERED],
+            question="",
+            told="",
+            run=partial(_outcome, key, workload, address),
+            causes=[Cause("Which line decides the port on which the connection arrives in the Pod?", sending, named)],
+            expected=_ANSWERED,
+        )
 
     name, space, good, bad = key.name, key.namespace, [], []
     for source in (space, _ELSEWHERE):
@@ -232,7 +243,7 @@ def _listening(trial: Trial, workload: Key) -> tuple[list[int], tuple[str, ...]]
     if not ports:
         raise Unfair("nothing listens")
     numbers = ", ".join(map(str, sorted(ports)))
-    return sorted(ports), (f"The program in `{workload.name}` listens only on port {numbers}.",)
+    return sorted(ports), (f"The Pods of `{workload.name}` listen only on these ports: {numbers}.",)
 
 
 def _outcome(key: Key, workload: Key, address: str, trial: Trial) -> Result:
@@ -240,6 +251,7 @@ def _outcome(key: Key, workload: Key, address: str, trial: Trial) -> Result:
     journey, scene = _connect(trial, key.namespace, address), partial(_why, key.namespace, address)
     ports = [one for one in trial.get(key).spec.ports if address.endswith(f":{one.port}")]
     if not ports:
+        # What a client gets from a port that the Service lacks depends on kube-proxy's mode.
         return Result(_OUTCOMES[2], (), facts)
     number = target_port(ports[0], trial.ready(workload)[0])
     if not _ready_endpoints(trial, key) or number is None:
@@ -250,7 +262,8 @@ def _outcome(key: Key, workload: Key, address: str, trial: Trial) -> Result:
         reasons = [f"The Service sends the connection to port {number} of a Pod, where nothing listens."]
     if journey.arrived != bool(_ready_endpoints(trial, key) and number in listening):
         raise Unfair("something other than the ports has decided")
-    reasons.append("Without a `targetPort`, a Service uses its `port`. A `containerPort` opens and closes nothing.")
+    if _ready_endpoints(trial, key) and isinstance(ports[0].targetPort, int):
+        reasons.append("That is the `targetPort`, which defaults to the `port`. A `containerPort` does not change it.")
     return Result(_ANSWERED if journey.arrived else _REFUSED, tuple(reasons), facts, scene=scene)
 
 

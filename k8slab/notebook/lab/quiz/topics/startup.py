@@ -47,7 +47,7 @@ def of_faults(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     for name, value in (spec.get("nodeSelector") or {}).items():
         faults.append(Change(key, at(f"{prefix}nodeSelector", name), f"{value}s"))
     # A wrong image is the easiest fault to find, so it is only one among the others.
-    if not faults or rng.random() < 0.3:
+    if not faults or rng.random() < 0.15:
         for path, image in matches(spec, "containers[].image", prefix):
             faults.append(Change(key, at(path), _misspelled(image)))
     told = "After three minutes, the number of ready Pods is {value}."

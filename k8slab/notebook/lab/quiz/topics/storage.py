@@ -79,7 +79,8 @@ def of_files(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         path, mount = rng.choice(mounts)
         file = f"{mount['mountPath'].rstrip('/')}/c.txt"
         where, volume = volumes.get(mount["name"], ("", {}))
-        if "emptyDir" in volume and key.kind != "Pod":
+        # With a single mount, the question would give its own answer away.
+        if ("emptyDir" in volume and not is_restart) or len(container["volumeMounts"]) < 2:
             continue
         moved = Change(key, at(f"{path}.mountPath"), "/mnt/elsewhere")
         yield Experiment(
@@ -93,7 +94,7 @@ def of_files(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             "",
             "",
             partial(_kept_files, key, container["name"], [case(file)], is_restart),
-            causes=[Cause("Which line puts this file on a volume?", moved, [(key, at(path))])],
+            causes=[Cause("Which mount puts this file on a volume? Name its `mountPath`.", moved, [(key, at(path))])],
             expected=1,
         )
 
@@ -163,8 +164,8 @@ def of_claim_templates(work: Work, key: Key, rng: Random) -> Iterator[Experiment
         _CLAIMS,
         [key],
         [f"Later you scale it down to {fewer}."],
-        "When the other Pods are gone, how many PersistentVolumeClaims does it have?",
-        "When the other Pods are gone, the number of its PersistentVolumeClaims is {value}.",
+        "When the removed Pods are gone, how many claims of the StatefulSet exist?",
+        "When the removed Pods are gone, the number of claims of the StatefulSet is {value}.",
         partial(_claims_left, key, fewer),
         replicas=replicas,
         changes=[switch],
@@ -212,24 +213,22 @@ def of_storage_class(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     reclaiming = Change(key, ("reclaimPolicy",), "Delete" if work[key].get("reclaimPolicy") == "Retain" else "Retain")
     common = partial(Experiment, _CLAIMS, [key], most=count)
     created = [
-        "Its provisioner is installed.",
+        "The StorageClass's provisioner is installed.",
         f"You create {count} claims of this class, and Pods that mount {used} of them.",
     ]
     yield common(
         created,
         "Two minutes later, how many claims are `Bound`?",
-        "Two minutes later, the number of `Bound` claims is {value}.",
+        "",
         partial(_bound, key, count, used),
         changes=[binding],
-        causes=[Cause("Which line decides that?", binding)],
     )
     yield common(
         [*created, "Two minutes later, you delete those Pods and their claims."],
         "After two more minutes, how many PersistentVolumes exist?",
-        "After two more minutes, the number of PersistentVolumes is {value}.",
+        "",
         partial(_volumes_left, key, count, used),
         changes=[binding, reclaiming],
-        causes=[Cause("Which line decides what happens to the volumes of the deleted claims?", reclaiming)],
     )
 
 
