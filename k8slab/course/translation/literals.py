@@ -19,10 +19,10 @@ from k8slab.base.i18n.matching import PLACEHOLDER
 _MESSAGE_ARGUMENTS = {"check": 0, "Failed": 0, "expect": 1, "N_": 0}
 #: The names of the constants in exam tasks whose values are always translatable text.
 _MESSAGE_CONSTANTS = ("TITLE", "TASK", "EXPLANATION")
-#: The functions whose arguments are not extracted: commands, patterns or already marked messages.
+#: The functions whose arguments are not extracted: commands, patterns, marked messages and internal reasons.
 _OTHER_CALLS = frozenset(
     "_ ngettext pgettext kubectl apply exec sh ssh helm type_lines compile search match fullmatch sub findall "
-    "startswith endswith split partition replace removeprefix removesuffix".split()
+    "startswith endswith split partition replace removeprefix removesuffix Unfair".split()
 )
 _COMMAND = re.compile(
     r"(?:kubectl|helm|kubeadm|etcdctl|systemctl|crictl|sudo|ssh|sh|curl|wget|echo|cat|sed|mv|cp|rm|sleep|nslookup|exec|"

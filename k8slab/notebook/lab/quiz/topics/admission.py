@@ -12,6 +12,7 @@ from functools import partial
 from random import Random
 from typing import Any
 
+from k8slab.base.i18n import N_
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import Key
@@ -31,7 +32,7 @@ from k8slab.notebook.lab.quiz.experiment import (
 from k8slab.notebook.lab.quiz.trial import Trial, tool_pod
 from k8slab.notebook.lab.quiz.work import Manifest, Work
 
-IDEA = "Admission"
+IDEA = N_("Admission")
 _ENFORCE, _LEVELS = "pod-security.kubernetes.io/enforce", ("privileged", "baseline", "restricted")
 _ADMITTED = "How many of them does the API server accept?"
 _RESTRICTED = {

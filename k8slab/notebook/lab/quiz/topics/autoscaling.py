@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from functools import partial
 from random import Random
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import Key
 from k8slab.kube.api import quantity
@@ -43,7 +44,7 @@ def of_autoscaler(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     changes.append(Change(key, at("spec.maxReplicas"), count + 1))
     question = "The autoscaler divides the use of CPU by a value, to get a percentage. Which line has that value?"
     yield Experiment(
-        "Autoscaling",
+        N_("Autoscaling"),
         [key, workload],
         [f"Each Pod has been using `{used}m` of CPU for a while, when the autoscaler begins to work."],
         "To how many replicas does it scale in its first step?",

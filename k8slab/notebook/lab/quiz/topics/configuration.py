@@ -10,6 +10,7 @@ from functools import partial
 from random import Random
 from typing import Any, NamedTuple
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.behaviour.stored_data import processes
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key
@@ -17,7 +18,7 @@ from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Path,
 from k8slab.notebook.lab.quiz.trial import Trial
 from k8slab.notebook.lab.quiz.work import Manifest, Work
 
-IDEA = "Configuration"
+IDEA = N_("Configuration")
 #: A kubelet refreshes a volume within its sync period and the lifetime of its cache, which are a minute each.
 _REFRESH = 300
 

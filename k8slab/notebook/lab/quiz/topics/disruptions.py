@@ -51,7 +51,9 @@ def _evictions(key: Key, workload: Key, name: str, trial: Trial) -> Result:
         raise Unfair("the budget selects other Pods too")
     trial.advance(60)
     value = getattr(budget.spec, name)
-    reason = f"`{name}` is {value} of {len(pods)}, rounded up." if isinstance(value, str) else f"`{name}` is {value}."
+    reason = (
+        f"`{name}` is {value} of {len(pods)}, rounded up." if isinstance(value, str) else f"`{name}` is set to {value}."
+    )
     conclusion = (
         f"So the number of Pods that must stay ready is {needed}, and the API server refuses further evictions."
     )

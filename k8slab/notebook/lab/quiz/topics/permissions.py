@@ -9,6 +9,7 @@ from functools import partial
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from k8slab.base.i18n import N_
 from k8slab.errors import K8sLabError
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import Key
@@ -31,7 +32,7 @@ from k8slab.notebook.lab.quiz.work import Manifest, Work
 if TYPE_CHECKING:
     from k8slab.notebook.lab.lab import Lab
 
-IDEA = "Permissions"
+IDEA = N_("Permissions")
 _VERBS = ("get", "list", "watch", "create", "patch", "delete")
 _COMMON = ("pods", "deployments", "services", "configmaps", "secrets")
 #: What the documentation says about the default roles, for the common resources. The cases are drawn from it.
@@ -165,7 +166,7 @@ def _case(identity: list[str], request: _Request) -> Case:
         trial.add_namespace(request.namespace)
         answer = str(trial.attempt("auth", "can-i", *request.words(), *identity).stdout)
         if answer.startswith("yes"):
-            return True, "It is allowed: a rule has this verb and this resource, and its binding applies here."
+            return True, "It is allowed: a rule covers this verb and this resource, and its binding applies here."
         if not answer.startswith("no"):
             raise Unfair("kubectl does not understand the request")
         trial.subject = trial.subject or (identity, request)

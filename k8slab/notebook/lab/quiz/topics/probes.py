@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 from random import Random
 
+from k8slab.base.i18n import N_
 from k8slab.base.sim.clock import SECOND
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key
@@ -38,7 +39,7 @@ def of_probes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             question = "After how many seconds does the kubelet begin to stop the container?"
         doubled = Change(key, period, 2 * probe.get("periodSeconds", 10))
         yield Experiment(
-            "Probes",
+            N_("Probes"),
             [key],
             [failing],
             question,

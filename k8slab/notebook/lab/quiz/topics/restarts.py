@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 from random import Random
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.graph import Key
 from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Result, Unfair, at
 from k8slab.notebook.lab.quiz.trial import Trial
@@ -25,7 +26,7 @@ def of_pod(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     minutes, ends, code = rng.choice((20, 30, 40)), rng.randint(2, 6), rng.choice((0, 0, 1))
     changes = [Change(key, at("spec.restartPolicy"), one) for one in _POLICIES]
     yield Experiment(
-        "Restarts",
+        N_("Restarts"),
         [key],
         [f"Suppose that its program always runs for {minutes} minutes, and then exits with the code {code}."],
         f"What does `RESTARTS` show after {ends * minutes + minutes // 2} minutes?",

@@ -63,7 +63,7 @@ def _limits(deployment: Any) -> tuple[int, int, list[str]]:
     surge, unavailable = fenceposts(deployment)
     value = deployment.spec.strategy.rollingUpdate.maxUnavailable
     if isinstance(value, int):
-        return surge, unavailable, [f"`maxUnavailable` is {value}."]
+        return surge, unavailable, [f"`maxUnavailable` is set to {value}."]
     exact = f"{int(value.rstrip('%')) * count / 100:g}"
     if unavailable > float(exact):
         return surge, unavailable, ["Both limits come to 0, so Kubernetes lets one Pod be unavailable."]
@@ -108,7 +108,7 @@ def _waiting(key: Key, trial: Trial) -> Result:
         return Result(waiting, (*reasons, "Then all new Pods are created at once."))
     value = deployment.spec.strategy.rollingUpdate.maxSurge
     if isinstance(value, int):
-        reasons.append(f"`maxSurge` is {value}.")
+        reasons.append(f"`maxSurge` is set to {value}.")
     else:
         reasons.append(f"`maxSurge` is {value} of {count}, rounded up to {surge}.")
     reasons.append(f"So the new ReplicaSet gets {surge} + {unavailable} Pods, but no more than the number of replicas.")

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 from random import Random
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.behaviour import requests
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import Key
@@ -29,7 +30,7 @@ from k8slab.notebook.lab.quiz.trial import Trial, tool_pod
 from k8slab.notebook.lab.quiz.work import Work
 from k8slab.programs.runtime.program import Program
 
-IDEA = "Routing"
+IDEA = N_("Routing")
 _STANDARD_TYPES = ("Prefix", "PathPrefix", "Exact")
 _OTHER_HOST, _PORT = "other.example.org", 8080
 

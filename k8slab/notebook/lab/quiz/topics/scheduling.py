@@ -10,6 +10,7 @@ from functools import partial
 from random import Random
 from typing import NamedTuple
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.fields import condition_of, field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key
 from k8slab.kube.api import quantity
@@ -99,7 +100,7 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         causes = [Cause("Name a line that lets a Pod onto a tainted node.", tolerations)]
         causes.append(Cause("Name a line that keeps the Pods off some nodes by their labels.", selector))
     yield Experiment(
-        "Scheduling",
+        N_("Scheduling"),
         [key],
         sentences,
         "How many of the Pods get a node?" if not is_daemon else "How many Pods does the DaemonSet run?",

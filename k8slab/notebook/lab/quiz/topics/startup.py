@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from functools import partial
 from random import Random
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key
 from k8slab.notebook.lab.quiz.experiment import Change, Experiment, Result, Unfair, at, scaled
@@ -90,7 +91,7 @@ def of_dependencies(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         if any(field(one, f"{name}.httpGet") for one in containers for name in ("readinessProbe", "livenessProbe")):
             continue
         yield Experiment(
-            "Probes",
+            N_("Probes"),
             [key, *services],
             [f"You scale `{other.name}`, which is behind the Service, to 0 replicas."],
             f"Five minutes later, how many Pods of `{key.name}` are ready?",

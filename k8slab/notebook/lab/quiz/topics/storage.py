@@ -11,6 +11,7 @@ from functools import partial
 from random import Random
 from typing import Any
 
+from k8slab.base.i18n import N_
 from k8slab.explain.analysis.fields import field, matches
 from k8slab.explain.analysis.graph import POD_SPECS, Key
 from k8slab.explain.analysis.real_images import mount_at
@@ -31,7 +32,7 @@ from k8slab.notebook.lab.quiz.experiment import (
 from k8slab.notebook.lab.quiz.trial import Trial, tool_pod
 from k8slab.notebook.lab.quiz.work import Manifest, Work
 
-_FILES, _CLAIMS = "Volumes", "Claims and storage classes"
+_FILES, _CLAIMS = N_("Volumes"), "Claims and storage classes"
 _MODES = ("ReadWriteOnce", "ReadWriteMany", "ReadOnlyMany")
 
 
