@@ -156,8 +156,6 @@ def write_class(
         exams = private / exam_files.FOLDER
         with exam_files.public_course(source, list(read_access(private)), exams) as public:
             release_course(public, folder / COURSE)
-        for warning in exam_files.seed_warnings(exams):
-            warn(warning)
         configuration.prepare_service(folder, instructors)
     # Each learner's server reads the course with the learner's own permissions.
     for path in (folder, folder / COURSE, *(folder / COURSE).rglob("*")):

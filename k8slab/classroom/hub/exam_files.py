@@ -26,7 +26,7 @@ from k8slab.errors import K8sLabError
 FOLDER = "exams"
 _NOTEBOOK = "exercise.ipynb"
 #: The seed in the `own.py` that ``k8slab exercise new`` writes.
-_DEFAULT_SEED = b'"seed": random.randrange(1_000_000),'
+_DEFAULT_SEED = "random.randrange(1_000_000)"
 
 
 @contextmanager
@@ -47,16 +47,17 @@ def public_course(source: Path | None, exercises: Sequence[str], private: Path) 
                 _keep_private(entry, whole, private)
                 with using(code):
                     storage.write(entry.path, _placeholder(entry), sync=False)
+        _require_secret_seeds(private)
         yield whole
 
 
-def seed_warnings(private: Path) -> Iterator[str]:
-    """Yield a warning for each exam whose seeds a learner can compute from its name, without its files."""
+def _require_secret_seeds(private: Path) -> None:
+    """Raise K8sLabError for an exam whose seeds a learner can compute from its name, without its files."""
     for path in sorted(private.glob("exercises/*/own.py")):
-        if _DEFAULT_SEED in path.read_bytes():
-            yield (
-                f"learners can generate their tasks for {path.parent.name} before it opens, with `k8slab exercise "
-                "new`: in its own.py, add a secret number to the seed (see graded-exams.md in `k8slab docs`)"
+        if f"{_DEFAULT_SEED},".encode() in path.read_bytes():
+            raise K8sLabError(
+                f"learners could generate their tasks for {path.parent.name} before it opens. In its own.py, replace "
+                f"`{_DEFAULT_SEED}` with `({_DEFAULT_SEED} + NUMBER) % 1_000_000`, with a secret number of six digits"
             )
 
 

@@ -29,13 +29,15 @@ OPENS, CODE = datetime(2026, 3, 10, 9, tzinfo=UTC), "Maple-4711"
 ACCESS = f'opens = "{OPENS}"\ncode = "{CODE}"\n'
 
 
-def write_exam(source, access=ACCESS):
+def write_exam(source, access=ACCESS, seed="(random.randrange(1_000_000) + 471100) % 1_000_000"):
     """Write a course with the exam `midterm`."""
     source.mkdir(mode=0o700, exist_ok=True)
     (source / "course.yaml").write_text("title: Test\nlessons:\n- name: pods\n  exercises: [midterm]\n")
     with pytest.MonkeyPatch.context() as patch:
         patch.chdir(source)
         assert main(["exercise", "new", "midterm", "--exam", "cka"]) == 0
+    own = source / "exercises/midterm/own.py"
+    own.write_text(own.read_text().replace("random.randrange(1_000_000)", seed))
     with (source / "grading/course.toml").open("a") as file:
         file.write(f"\n[assignments.midterm]\n{access}")
 
@@ -55,11 +57,17 @@ def room(tmp_path):
     return Classroom(tmp_path, tmp_path / "data", None, "/")
 
 
+def test_an_exam_whose_tasks_a_learner_could_generate_is_not_published(tmp_path):
+    write_exam(source := tmp_path / "source", seed="random.randrange(1_000_000)")
+    with pytest.raises(K8sLabError, match="secret number"):
+        write_hub(tmp_path / "hub", source)
+    assert not (tmp_path / "hub/course").exists()
+
+
 def test_the_files_reach_a_learner_only_through_the_service(tmp_path):
     write_exam(source := tmp_path / "source")
     (source / "zh.po").write_text('msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n')
-    write_hub(tmp_path / "hub", source, warn=(warnings := []).append)
-    assert "add a secret number" in warnings[0]
+    write_hub(tmp_path / "hub", source)
     public, copy = tmp_path / "hub/course", tmp_path / "copy"
     prepare(copy, public)
     for root in (public, copy):
