@@ -28,7 +28,6 @@ def open_home(chromium, server, name):
     return page
 
 
-@pytest.mark.thorough
 def test_the_home_page_opens_with_the_scene_above_the_start_button(chromium, server, folder, shot):
     prepare(folder / "scene")
     page = open_home(chromium, server, "scene")

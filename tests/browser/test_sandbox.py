@@ -72,7 +72,6 @@ def test_share_masks_a_password_unless_the_learner_chooses_otherwise(open_sandbo
     expect(dialog).to_contain_text("press Download replay again", timeout=PATIENCE)
 
 
-@pytest.mark.thorough
 def test_the_sandbox_is_saved_in_its_folder(open_sandbox, server, folder, request, shot, tmp_path):
     sandbox = open_sandbox()
     sandbox.press("Start")

@@ -76,7 +76,6 @@ def test_an_exercise_saves_itself_and_its_widgets_survive_a_slow_reload(chromium
     notebook.close()
 
 
-@pytest.mark.thorough
 def test_an_exam_with_newer_work_than_its_kernel_keeps_both_versions(chromium, server, folder, shot):
     setup = "%load_ext k8slab\nfrom k8slab.course import Exam\nExam('cka', seed=7)"
     path = course_notebook(folder / "newer.ipynb", {"practice": True, "workbench": True}, setup)

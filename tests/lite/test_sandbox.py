@@ -48,7 +48,6 @@ def share(sandbox, question=""):
     return sandbox.root.get_by_label("Link", exact=True).input_value()
 
 
-@pytest.mark.thorough
 def test_work_survives_a_link_a_reload_and_a_reset(sandbox, shot, tmp_path):
     sandbox.run("kubectl create secret generic key --from-literal=a=b", "secret/key created")
     shot(sandbox.page, "sandbox-site")

@@ -41,7 +41,6 @@ def block(learner, names=EVERYTHING):
     learner.context.add_init_script(f"({BLOCK})({json.dumps(names)})")
 
 
-@pytest.mark.thorough
 def test_a_lesson_runs_and_shares_its_files_with_the_page(learner, shot):
     block(learner)
     page = learner.page
