@@ -131,7 +131,10 @@ class Experiment:
 
     def opening(self, manifests: Manifests) -> list[str]:
         """Return the sentences about the manifests that are applied but not shown, and about scaling."""
-        sentences = ["The other objects that they refer to exist."] if len(manifests) > len(self.shown) else []
+        needs_others = len(manifests) > len(self.shown) or any(
+            key.namespace not in ("", "default") for key in manifests
+        )
+        sentences = ["The other objects that they refer to exist."] if needs_others else []
         for key, count in self.replicas.items():
             sentences.append(f"You set the number of replicas of `{key.name}` to {count}.")
         return sentences

@@ -217,6 +217,8 @@ class _Maker:
         if len(edit.added) > MAX_ADDED:
             raise Unfair("the change is too long")
         run = self._run(experiment, changed)
+        if run.result.value == change.value:
+            raise Unfair("the changed line shows the answer")
         if not change.is_harmless and run.result.value == self._run(experiment, manifests).result.value:
             raise Unfair("the change has no effect")
         self._confirm(experiment, changed, run.result)
@@ -259,7 +261,7 @@ class _Maker:
         self._confirm(experiment, changed, symptom)
         mask = SecretMask(broken.lab.cluster).log
         sentences = (
-            "One line of these manifests was changed before they were applied to a new cluster.",
+            "Somebody has changed one line of your manifests below, and has applied them to a new cluster.",
             *experiment.opening(manifests),
             *experiment.sentences,
             experiment.told.format(value=symptom.value),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from random import Random
 
+from k8slab.explain.analysis.fields import matches
 from k8slab.explain.analysis.graph import Key
 from k8slab.notebook.lab.quiz.experiment import Experiment
 from k8slab.notebook.lab.quiz.topics import (
@@ -70,5 +71,11 @@ def experiments(work: Work, rng: Random) -> Iterator[Experiment]:
     for subject in dict.fromkeys(one for key in drawn for one in (key, *work.neighbours(key))):
         for kinds, topic in TOPICS:
             for experiment in topic(work, subject, rng) if subject.kind in kinds else ():
-                if any(key in own for key in experiment.shown):
+                is_unsafe = any(_shares_claim(work, key) for key in experiment.replicas)
+                if any(key in own for key in experiment.shown) and not is_unsafe:
                     yield experiment
+
+
+def _shares_claim(work: Work, key: Key) -> bool:
+    """Return whether further replicas would share a claim, which many real volumes and databases do not allow."""
+    return any(matches(work.pod_spec(key), "volumes[].persistentVolumeClaim"))

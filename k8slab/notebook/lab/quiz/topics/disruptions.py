@@ -27,7 +27,7 @@ def of_budget(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     yield Experiment(
         "Disruption budgets",
         [key, workloads[0]],
-        ["Then a drain asks to evict all of these Pods at once."],
+        ["These Pods all run on one node. You drain it, which asks to evict all of them at once."],
         "How many evictions are allowed before any new Pod is ready?",
         "Before any new Pod is ready, the number of allowed evictions is {value}.",
         partial(_evictions, key, workloads[0], names[0]),

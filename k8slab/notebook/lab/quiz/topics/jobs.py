@@ -57,7 +57,7 @@ def of_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         Change(key, at(f"spec.{name}"), value) for name in ("completions", "parallelism") for value in (2, 3, 4, 5, 7)
     ]
     yield common(
-        [f"Suppose that every Pod works for {minutes} minutes and succeeds, whatever its command."],
+        [f"Suppose that every Pod runs for {minutes} minutes and succeeds, whatever its command."],
         f"How many Pods has the Job created after {rounds * minutes - minutes // 2} minutes?",
         "",
         partial(_progress, key, minutes, rounds),
@@ -98,7 +98,7 @@ def _progress(key: Key, minutes: int, rounds: int, trial: Trial) -> Result:
         count,
         (
             f"`parallelism` is {parallel}, so up to that many Pods start every {minutes} minutes.",
-            f"It creates no more Pods than its `completions`, which is {spec.completions}.",
+            f"The Job creates no more Pods than its `completions`, which is {spec.completions}.",
         ),
     )
 

@@ -34,7 +34,7 @@ def of_labels(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         proof = Change(key, ("spec",), other[key]["spec"])
         causes.append(
             Cause(
-                "Which line explains why further Pods were created?",
+                "Apart from the number of replicas, which line explains the additional Pods?",
                 proof,
                 [(key, at("spec.selector"))],
                 (key, at(_SELECTOR, label)),
@@ -65,6 +65,6 @@ def _after_relabelling(key: Key, label: str, number: int, trial: Trial) -> Resul
         raise Unfair("something other than the selector has decided")
     if is_selected:
         return Result(
-            count, ("The workload's selector no longer matches those Pods, so it replaces them. They keep running.",)
+            count, ("Those Pods no longer match the selector, so their ReplicaSet replaces them. They keep running.",)
         )
     return Result(count, ("The label is not in the workload's selector, so the workload keeps those Pods.",))

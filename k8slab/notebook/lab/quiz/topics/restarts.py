@@ -28,7 +28,7 @@ def of_pod(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     yield Experiment(
         N_("Restarts"),
         [key],
-        [f"Suppose that its program always runs for {minutes} minutes, and then exits with the code {code}."],
+        [f"Suppose that the container runs for {minutes} minutes and exits with code {code}, whatever its command."],
         f"What does `RESTARTS` show after {ends * minutes + minutes // 2} minutes?",
         "The number of restarts that the Pod gets to is {value}.",
         partial(_restarts, key, minutes, ends, code),

@@ -39,7 +39,7 @@ def of_deployment(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         deciding = [Cause(question, Change(key, _UNAVAILABLE, "100%"), [(key, _TYPE)])]
     common = partial(Experiment, IDEA, [key], replicas=replicas, most=count)
     yield common(
-        ["You start an update with `kubectl rollout restart`, and the new Pods work."],
+        ["You start an update with `kubectl rollout restart`, and the new Pods become ready."],
         "What is the lowest number of ready Pods during the update?",
         "The lowest number of ready Pods during the update is {value}.",
         partial(_fewest_ready, key),
@@ -126,7 +126,7 @@ def of_stateful_set(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         changes = [Change(key, strategy, "RollingUpdate")]
     common = partial(Experiment, IDEA, [key], replicas=replicas, most=count)
     yield common(
-        ["You start an update with `kubectl rollout restart`, and the new Pods work."],
+        ["You start an update with `kubectl rollout restart`, and the new Pods become ready."],
         "When the update has ended, how many Pods have been replaced?",
         "When the update has ended, the number of replaced Pods is {value}.",
         partial(_updated, key),

@@ -56,7 +56,7 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     if not (cpu or has_rules or is_daemon):
         return
     nodes = _nodes(work, key, rng, cpu if not is_daemon else 0)
-    sentences = ["The cluster has three workers, and no Pod may use its control plane node."]
+    sentences = ["The cluster has three workers, and no Pod may use the control plane node."]
     if is_daemon:
         sentences = ["The cluster has three workers and a control plane node, which kubeadm has labelled and tainted."]
     for node in nodes:
@@ -81,7 +81,9 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         changes.append(
             Change(key, at(f"{path}.effect"), "NoExecute" if one.get("effect") != "NoExecute" else "NoSchedule")
         )
-    limiting = [(key, at(f"{prefix}.{name}")) for name in ("nodeSelector", "affinity", "topologySpreadConstraints")]
+    limiting = [(key, at(f"{prefix}.{name}")) for name in ("nodeSelector", NODE_TERMS.rpartition(".")[0], APART)]
+    for path, one in matches(spec, "topologySpreadConstraints[]", f"{prefix}."):
+        limiting += [(key, at(path))] if one.get("whenUnsatisfiable") == "DoNotSchedule" else []
     limiting += [
         (key, at(path)) for path, _one in (*requests, *matches(spec, "containers[].ports[].hostPort", f"{prefix}."))
     ]
@@ -89,7 +91,7 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         loosened = Change(key, place, "1m" if place[-1] == "cpu" else None)
         causes.append(
             Cause(
-                "Apart from the number of replicas, name a line that keeps the other Pods `Pending`.",
+                "Apart from the number of replicas, name a line that keeps the rest of them `Pending`.",
                 loosened,
                 limiting,
             )
@@ -103,8 +105,8 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         N_("Scheduling"),
         [key],
         sentences,
-        "How many of the Pods get a node?" if not is_daemon else "How many Pods does the DaemonSet run?",
-        "The number of Pods that get a node is {value}.",
+        "How many of these Pods are scheduled?" if not is_daemon else "How many Pods does the DaemonSet run?",
+        "The number of these Pods that are scheduled is {value}.",
         partial(_placed, key, count),
         most=count if not is_daemon else len(WORKERS) + 1,
         replicas={key: count} if key.kind in SCALABLE else {},
@@ -183,5 +185,7 @@ def _placed(key: Key, count: int, trial: Trial) -> Result:
     if key.kind == "DaemonSet":
         reasons.append("A DaemonSet has one Pod on each node whose labels it selects and whose taints it tolerates.")
     elif refusals:
+        if cpu := pod_requests(pods[0]).get("cpu"):
+            reasons.append(f"Each Pod requests `{cpu}` of CPU, which must fit into what is left on one node.")
         reasons.append(f"For the next Pod, the scheduler reports `{refusals[0].partition('. ')[0]}`.")
     return Result(len(placed), tuple(reasons))

@@ -124,7 +124,7 @@ def _after_relabelling(key: Key, workloads: list[Key], label: str, number: int, 
     result = _endpoints(key, workloads, trial, loose)
     reason = "The label is not in the workload's selector, so the workload keeps those Pods."
     if loose:
-        reason = "The workload's selector no longer matches those Pods, so it replaces them. They keep running."
+        reason = "Those Pods no longer match the selector, so their ReplicaSet replaces them. They keep running."
     return result._replace(explanation=(reason, *result.explanation))
 
 
@@ -263,7 +263,7 @@ def _outcome(key: Key, workload: Key, address: str, trial: Trial) -> Result:
     if journey.arrived != bool(_ready_endpoints(trial, key) and number in listening):
         raise Unfair("something other than the ports has decided")
     if _ready_endpoints(trial, key) and isinstance(ports[0].targetPort, int):
-        reasons.append("That is the `targetPort`, which defaults to the `port`. A `containerPort` does not change it.")
+        reasons.append("The `targetPort` decides that, or the `port` if it is not set. A `containerPort` does not.")
     return Result(_ANSWERED if journey.arrived else _REFUSED, tuple(reasons), facts, scene=scene)
 
 

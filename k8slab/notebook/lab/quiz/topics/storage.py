@@ -55,7 +55,7 @@ def of_files(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             folder = mount["mountPath"].rstrip("/")
             inside += [f"{folder}/c.txt", f"{folder}/d.txt", f"{folder}/old/e.txt"]
             outside += [posixpath.join(posixpath.dirname(folder), "f.txt"), f"{folder}-old/g.txt"]
-            changes.append(Change(key, at(f"{path}.mountPath"), f"{folder}/old"))
+            changes.append(Change(key, at(f"{path}.mountPath"), f"{folder}-old"))
             where, volume = volumes.get(mount["name"], ("", {}))
             if "persistentVolumeClaim" in volume:
                 changes.append(Change(key, at(where), {"name": mount["name"], "emptyDir": {}}))
@@ -215,7 +215,7 @@ def of_storage_class(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     common = partial(Experiment, _CLAIMS, [key], most=count)
     created = [
         "The StorageClass's provisioner is installed.",
-        f"You create {count} claims of this class, and Pods that mount {used} of them.",
+        f"You create {count} PersistentVolumeClaims of this class, and Pods that mount {used} of them.",
     ]
     yield common(
         created,
