@@ -240,7 +240,9 @@ class Trial:
                 ready.discard(pod.metadata.uid)
             if len(ready) != points[-1][1]:
                 points.append((round(change.write.time / SECOND - self.since, 1), len(ready)))
-        return tuple(points)
+        # A peak that lasts no visible time is left out. A low point stays, because it may be the answer.
+        peaks = {at for at in range(1, len(points) - 1) if points[at] > points[at + 1]}
+        return tuple(point for at, point in enumerate(points) if at not in peaks)
 
 
 def tool_pod(name: str, namespace: str, labels: dict[str, str] | None = None, **spec: Any) -> Manifest:
