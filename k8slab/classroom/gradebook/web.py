@@ -132,12 +132,12 @@ class Request:
         return learner
 
     @contextmanager
-    def change(self, summary: str) -> Iterator[None]:
+    def change(self, summary: str, is_fixed: bool = False) -> Iterator[None]:
         """Make a change in the visitor's name. It must not replace what their page did not show."""
-        with self.book.change(self.visit.author, summary, seen=self.number("seen")):
+        with self.book.change(self.visit.author, summary, seen=self.number("seen"), is_fixed=is_fixed):
             yield
             self._made = self.book.latest() + 1
-        self._made = self._made if self.book.latest() >= self._made else 0
+        self._made = self._made if self.book.latest() >= self._made and not is_fixed else 0
 
     def action(self, name: str) -> str:
         """Return the URL for a form of this page."""

@@ -14,10 +14,12 @@ from k8slab.classroom.grader.model.quiz import SUPERVISED
 from k8slab.classroom.grader.record import question_sets, values
 from k8slab.classroom.grader.record.database import Key, open_gradebook
 from k8slab.classroom.grader.record.definitions import find_definition
+from k8slab.classroom.grader.record.merging import merge
 from k8slab.classroom.grader.record.quiz_attempts import close_if_over, open_quizzes
 from k8slab.classroom.grader.record.standings import Standings
 from k8slab.classroom.hub.classroom import Classroom
 from k8slab.classroom.hub.learner_quiz import LearnerQuiz
+from k8slab.errors import K8sLabError
 from k8slab.explain.quiz import model
 from tests.classroom.gradebook.classes import NAME, Instructor, result, write_course
 from tests.classroom.hub.real_hub import COURSE
@@ -191,3 +193,33 @@ def test_wrong_settings_are_refused(sitting):
     assert "`25%`" in sitting.do("give-extra-time", whom="a", extra="some").replace("<code>", "`").replace(
         "</code>", "`"
     )
+
+
+def test_the_quiz_of_an_exercise_goes_into_a_new_assignment_with_it(sitting):
+    sitting.begin(0, "a", 10, 11, 12)
+    with open_gradebook(sitting.room.site.folder) as book, book.change("", ""):
+        book.put(values.ASSIGNMENT, Key(NAME), None)
+    assert sitting.you.assign(**{f"weight-{NAME}": 20}) == ""
+    assert sitting.is_closed_at(10) and sitting.you.marks()["a"] == "26 unpublished"
+
+
+def test_a_merge_keeps_the_replies_of_an_attempt_and_refuses_two_attempts(sitting):
+    sitting.begin(0, "a", 10, 11)
+    sitting.begin(0, "c", 30)
+    with open_gradebook(sitting.room.site.folder) as book:
+        with pytest.raises(K8sLabError, match="both have taken"), book.change("", ""):
+            merge(book, "a", "c")
+        with book.change("", ""):
+            merge(book, "a", "b")
+    assert [one.reply for one in sitting.at(1, "b").questions] == [10, 11, None]
+
+
+def test_a_longer_time_limit_does_not_reopen_an_attempt_and_cannot_be_undone(sitting):
+    with open_gradebook(sitting.room.site.folder) as book, book.change("", ""):
+        (quiz,) = open_quizzes(book)
+        quiz.begin("a", quiz.question_sets("a"), datetime.now(UTC) - timedelta(minutes=11))
+    assert sitting.do("save-quiz", **SETTINGS | {"minutes": 30}) == ""
+    with open_gradebook(sitting.room.site.folder) as book:
+        assert not open_quizzes(book)[0].is_running("a", datetime.now(UTC))
+        with pytest.raises(K8sLabError), book.undoing(book.latest(), ""):
+            pass

@@ -101,8 +101,14 @@ def save(request: Request) -> Response:
     assignment, settings, now = request.standings.assignment, _settings(request), datetime.now(UTC)
     if request.site.course.restricted_exercises().keys() & assignment.weights.keys():
         raise K8sLabError("the questions would show this exam to learners who have not opened it: it can have no quiz")
-    with request.change(f"Set the supervised quiz of {assignment.title}"):
-        old = request.book.get(values.QUIZ, Key(assignment.name))
+    # Undoing a later change could close the quiz while an attempt is running.
+    is_fixed = read_quiz(request.book, assignment.name) is not None
+    with request.change(f"Set the supervised quiz of {assignment.title}", is_fixed):
+        quiz = read_quiz(request.book, assignment.name)
+        old = quiz.settings if quiz else None
+        if quiz:
+            # A longer limit must not reopen the attempt of a learner who has left the room.
+            quiz.finish_expired(now)
         settings.is_closed = bool(old and old.is_closed and settings.last_start <= now)
         request.book.put(values.QUIZ, Key(assignment.name), settings)
     if old is None:

@@ -78,6 +78,7 @@ def follow_course(
                     _move_marks(book, old.assignment, successors[0])
         for name, definition in current.items():
             book.put(values.ASSIGNMENT, Key(name), definition)
+            _adopt_quiz(book, definition.assignment)
         outlines = dict(outlines)
         assigned = {name for one in read_definitions(book) for name in one.assignment.weights} if drafts else ()
         for name, reason in (drafts or {}).items():
@@ -113,10 +114,25 @@ def replace_definition(book: Gradebook, old: Definition, new: Definition) -> Non
     kinds: tuple[Kind[Any], ...] = values.WEIGHT, values.COLUMN, *(_OF_MARKS if before in new.subjects else ())
     for kind in (*kinds, *_OF_QUIZ):
         _move(book, kind, before, after)
+    if len(names := _with_quiz(book, new.assignment)) > 1:
+        raise K8sLabError(f"{' and '.join(names)} each have a supervised quiz: remove one on its Supervision tab first")
+    _adopt_quiz(book, new.assignment)
     kinds = values.EXTENSION, values.EXCUSED, values.GROUP
     for subject in (one for one in old.subjects if one not in new.subjects):
         for kind in kinds:
             _move(book, kind, subject, new.subjects[0])
+
+
+def _with_quiz(book: Gradebook, assignment: Assignment) -> list[str]:
+    """List the names under which an assignment or its exercises have a quiz, the assignment's own first."""
+    return [name for name in dict.fromkeys((assignment.name, *assignment.weights)) if book.get(values.QUIZ, Key(name))]
+
+
+def _adopt_quiz(book: Gradebook, assignment: Assignment) -> None:
+    """Give an assignment without a quiz the one that an exercise had while it was in no assignment."""
+    for name in _with_quiz(book, assignment)[:1]:
+        for kind in _OF_QUIZ:
+            _move(book, kind, name, assignment.name)
 
 
 def _move(book: Gradebook, kind: Kind[Any], subject: str, successor: str) -> None:

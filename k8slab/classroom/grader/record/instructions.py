@@ -58,6 +58,7 @@ def _shared(extensions: Mapping[Key, Terms], groups: Mapping[str, str]) -> dict[
     for learner, group in groups.items():
         members[group].append(learner)
     for key, terms in extensions.items():
-        for learner in members[groups[key.learner]] if key.learner in groups else [key.learner]:
+        # An entry with an item is extra time in an exam or a quiz, which is personal.
+        for learner in members[groups[key.learner]] if key.learner in groups and not key.item else [key.learner]:
             given[learner].append(terms)
     return {learner: merged(terms) for learner, terms in given.items()}

@@ -54,6 +54,11 @@ def merge(book: Gradebook, source: str, target: str) -> None:
     for key in book.all(values.MARK, learner=source):
         if book.get(values.MARK, key._replace(learner=target)) not in (None, book.get(values.MARK, key)):
             raise K8sLabError(f"both have manual points or a comment for {key.item or key.subject}: clear one first")
+    of_quiz: tuple[Kind[Any], ...] = values.QUIZ_ATTEMPT, values.QUIZ_POINTS
+    for kind in of_quiz:
+        for key in book.all(kind, learner=source):
+            if book.get(kind, key._replace(learner=target)) is not None:
+                raise K8sLabError(f"both have taken the supervised quiz of {key.subject}, or have points for it")
     own, kept = (book.get(values.PERSON, Key(learner=one)) or Person() for one in (source, target))
     name, name_of_target = (book.get(values.LEARNER, Key(learner=one)) or "" for one in (source, target))
     for first, second in permutations((source, target)):

@@ -259,7 +259,9 @@ def move(book: Gradebook, source: str, target: str, subjects: list[str] | None) 
 def _move_entries(book: Gradebook, kind: Kind[Any], source: str, target: str, subjects: list[str] | None) -> None:
     for key, value in book.all(kind, subjects, source).items():
         book.put(kind, key, None)
-        if book.get(kind, moved := key._replace(learner=target)) is None:
+        kept = book.get(kind, moved := key._replace(learner=target))
+        # Questions that were only prepared give way to those that have replies.
+        if kept is None or (kind is values.QUESTIONS and value.is_begun and not kept.is_begun):
             book.put(kind, moved, value)
 
 

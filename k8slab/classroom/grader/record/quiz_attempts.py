@@ -110,6 +110,12 @@ class Quiz:
         ended = replace(attempt, ended=min(now, self.end(learner, attempt)), answered=answered, right=right)
         self._book.put(values.QUIZ_ATTEMPT, Key(self.name, learner), ended)
 
+    def finish_expired(self, now: datetime) -> None:
+        """End the attempts whose time is up."""
+        for key in self._book.all(values.QUIZ_ATTEMPT, [self.name]):
+            if not self.is_running(key.learner, now):
+                self.finish(key.learner, now)
+
 
 def read_quiz(book: Gradebook, name: str) -> Quiz | None:
     """Return the quiz of an assignment, or None."""
@@ -136,7 +142,6 @@ def close_if_over(book: Gradebook, quiz: Quiz, now: datetime) -> None:
         learners = [key.learner for key in book.all(values.QUIZ_ATTEMPT, [quiz.name])]
         if any(quiz.is_running(learner, now) for learner in learners):
             return
-        for learner in learners:
-            quiz.finish(learner, now)
+        quiz.finish_expired(now)
         quiz.settings = replace(quiz.settings, is_closed=True)
         book.put(values.QUIZ, Key(quiz.name), quiz.settings)
