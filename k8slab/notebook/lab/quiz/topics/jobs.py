@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from functools import partial
@@ -117,6 +118,8 @@ def of_cron_job(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     fields_set = [index for index, word in enumerate(words[:3]) if word.isdecimal()]
     # A schedule with a fixed minute needs hours, and one with a fixed hour needs days.
     spans = _SPANS[6:] if 1 in fields_set else _SPANS[3:7] if 0 in fields_set else _SPANS[:4]
+    if every := re.fullmatch(r"\*(?:/(\d+))?", words[0]):
+        spans = tuple(one for one in spans if one <= _MAX_JOBS * int(every[1] or 1)) or spans
     minutes, start = rng.choice(spans), rng.randint(1, 58)
     common = partial(Experiment, _CRON_JOBS, [key], waits=False, held=[key], most=_MAX_JOBS)
     watch = partial(_watch, key, start, minutes)
