@@ -134,7 +134,7 @@ class Experiment:
         needs_others = len(manifests) > len(self.shown) or any(
             key.namespace not in ("", "default") for key in manifests
         )
-        sentences = ["The other objects that they refer to exist."] if needs_others else []
+        sentences = ["The other objects that your manifests refer to exist."] if needs_others else []
         for key, count in self.replicas.items():
             sentences.append(f"You set the number of replicas of `{key.name}` to {count}.")
         return sentences

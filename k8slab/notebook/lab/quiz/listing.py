@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import re
+from collections.abc import Callable, Collection, Sequence
 
 from k8slab.explain.analysis import yaml_nodes
 from k8slab.explain.analysis.graph import Key
@@ -50,6 +51,14 @@ class Listing:
             last += 1
         return range(first, last + 1)
 
+    def is_pointed_out(self, numbers: Collection[int], text: str) -> bool:
+        """Return whether a text has a word or a number that only some lines have, so that a search finds them."""
+        inside: set[str] = set()
+        outside: set[str] = set()
+        for number, line in enumerate(self.lines, 1):
+            (inside if number in numbers else outside).update(_words(line))
+        return bool((inside - outside) & _words(text))
+
     def edit_to(self, other: Listing) -> Edit:
         """Return the edit that turns this text into another."""
         old, new = self.lines, other.lines
@@ -63,6 +72,11 @@ class Listing:
     def masked(self, mask: Callable[[str], str]) -> tuple[str, ...]:
         """Return the lines without the values of Secrets."""
         return tuple(mask(line) for line in self.lines)
+
+
+def _words(text: str) -> set[str]:
+    """Return the words and numbers of a text. The parts of a name such as `targetPort` count too."""
+    return {word.lower() for word in re.findall(r"[A-Z]{2,}|[A-Za-z][a-z]{2,}|\d{2,}", text)}
 
 
 def _text(manifest: Manifest) -> str:

@@ -226,15 +226,17 @@ class _Maker:
 
     def _search(self, experiment: Experiment, manifests: Manifests, cause: Cause) -> Question:
         change, listing = cause.change, Listing(manifests, experiment.shown)
+        lines = [*listing.lines_of(*cause.place)]
+        for key, path in cause.also:
+            lines += listing.lines_of(key, path)
+        if listing.is_pointed_out(lines, " ".join([*experiment.sentences, cause.question])):
+            raise Unfair("a word of the question leads to the line")
         trial, result = self._run(experiment, manifests)
         if experiment.expected not in (None, result.value):
             raise Unfair("the question states another result")
         if self._run(experiment, change.applied(manifests)).result.value == result.value:
             raise Unfair("the line does not decide the result")
         self._confirm(experiment, manifests, result)
-        lines = [*listing.lines_of(*cause.place)]
-        for key, path in cause.also:
-            lines += listing.lines_of(key, path)
         told = [experiment.told.format(value=result.value)] if experiment.expected is None else []
         # A fact, such as a port, could point to the line. A question that states the result itself does not need it.
         stated = result if experiment.expected is None else result._replace(facts=())
@@ -307,7 +309,7 @@ def _situation(experiment: Experiment, manifests: Manifests, result: Result, is_
         sentences = ["You apply these manifests to a new cluster."]
     sentences += experiment.opening(manifests)
     if experiment.waits and any(key.kind in LONG_RUNNING for key in experiment.shown):
-        sentences.append("All Pods become ready.")
+        sentences.append("All Pods become ready, and the nodes have room for more.")
     return [*sentences, *result.facts, *experiment.sentences]
 
 

@@ -40,6 +40,10 @@ def test_a_found_line_is_the_one_that_decides():
     ]
 
 
+def test_a_line_that_a_word_of_the_question_leads_to_is_not_asked_for():
+    assert not list(ask(Lab(), 1, kinds=["find"], manifest=SAMPLES["Permissions"]))
+
+
 def test_a_repair_counts_only_when_the_symptom_is_gone():
     text = deployment(replicas=1) + SERVICE
     (question,) = ask(Lab(), 1, kinds=["repair"], manifest=text, idea="Ports of Services")

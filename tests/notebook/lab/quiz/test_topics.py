@@ -55,7 +55,7 @@ ROLLING = "spec.strategy.rollingUpdate"
         # The documentation of budgets: 50% of 7 Pods is 4.
         (SAMPLES["Disruption budgets"], "evictions", "spec.minAvailable", "50%", 3),
         (SAMPLES["Jobs"], "gives up", "spec.backoffLimit", 2, 3),
-        (deployment() + SERVICE, "client get", "spec.ports[0].targetPort", 8080, "The connection is refused."),
+        (deployment() + SERVICE, "What happens", "spec.ports[0].targetPort", 8080, "The connection is refused."),
         (deployment() + SERVICE, "IP addresses", "spec.clusterIP", "None", 5),
     ],
     ids=["unavailable", "surge", "recreate", "budget", "backoff", "port", "headless"],

@@ -102,7 +102,7 @@ def of_pod_security(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             pool = allowed if _LEVELS.index(strictest) >= _LEVELS.index(level) else refused
             pool.append(_case(sentence, pod, "violates PodSecurity"))
     cases, path = drawn(rng, allowed, refused), at("metadata.labels", _ENFORCE)
-    intro = "Then you create Pods there. Each meets the standard `restricted`, except perhaps for one difference:"
+    intro = "You create Pods in it that meet the standard `restricted`, apart from one setting, which may violate it:"
     changes = [Change(key, path, one) for one in _LEVELS]
     yield Experiment(
         IDEA,

@@ -135,7 +135,7 @@ def of_policy(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     yield experiment(chosen, [], "How many of these connections are allowed?", most=len(chosen), changes=changes)
     if searches:
         blocked, change, also = rng.choice(searches)
-        cause = Cause("One rule nearly matches it. Which line of that rule keeps it out?", change, also)
+        cause = Cause("One rule nearly matches it. Which line of that rule does not match?", change, also)
         yield experiment([blocked], ["This connection is blocked."], "", causes=[cause], expected=0)
 
 

@@ -36,7 +36,7 @@ def of_labels(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             Cause(
                 "Apart from the number of replicas, which line explains the additional Pods?",
                 proof,
-                [(key, at("spec.selector"))],
+                [(key, at("spec.selector")), (key, at(_LABELS, label))],
                 (key, at(_SELECTOR, label)),
             )
         )
@@ -44,8 +44,8 @@ def of_labels(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         "Labels and selectors",
         [key],
         [f"On {number} of the Pods, you change the value of the label `{label}` to `debug`."],
-        "A minute later, how many Pods exist that were made from this manifest?",
-        "A minute later, the number of Pods that were made from this manifest is {value}.",
+        "A minute later, how many Pods exist that were created from this Pod template?",
+        "A minute later, the number of Pods from this Pod template is {value}.",
         partial(_after_relabelling, key, label, number),
         most=2 * count,
         replicas=replicas,

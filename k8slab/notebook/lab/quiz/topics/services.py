@@ -191,7 +191,7 @@ def of_connections(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     yield common(
         "Ports of Services",
         sentences=[f"A Pod in the same namespace connects to `{address}`."],
-        question="What does the client get?",
+        question="What happens?",
         told="{value}",
         run=partial(_outcome, key, workload, address),
         form="choice",

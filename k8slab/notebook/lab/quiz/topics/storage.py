@@ -285,7 +285,10 @@ def of_volume(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     storage = at("spec.capacity.storage")
     changes = [Change(key, storage, one) for one in (smaller, larger)]
     changes += [Change(key, at("spec.accessModes[0]"), mode) for mode in _MODES if mode not in modes]
-    sentences = ["Each of these claims is tried alone:", *numbered(cases)]
+    sentences = [
+        "You create each of these PersistentVolumeClaims alone, while the volume is `Available`:",
+        *numbered(cases),
+    ]
     question = "How many of them are bound to this volume?"
     yield Experiment(
         _CLAIMS, [key], sentences, question, "", partial(counted, cases=cases), most=len(cases), changes=changes
