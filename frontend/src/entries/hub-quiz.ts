@@ -70,7 +70,10 @@ function send(): Promise<void> {
 function note(form: HTMLFormElement): void {
   const question = fieldOf(form, "question");
   // A number field with letters has an empty value, which would remove the saved reply.
-  if (form.querySelector<HTMLInputElement>("[name=reply]")?.validity.badInput) return say(question, "invalid");
+  if (form.querySelector<HTMLInputElement>("[name=reply]")?.validity.badInput) {
+    say(question, "invalid");
+    return;
+  }
   pending.set(question, fieldOf(form, "reply"));
   remember();
   say(question, "saving");
