@@ -263,7 +263,7 @@ class _Maker:
         self._confirm(experiment, changed, symptom)
         mask = SecretMask(broken.lab.cluster).log
         sentences = (
-            "Somebody has changed one line of your manifests below, and has applied them to a new cluster.",
+            "Below are your original manifests. Somebody changed one line before applying them to a new cluster.",
             *experiment.opening(manifests),
             *experiment.sentences,
             experiment.told.format(value=symptom.value),

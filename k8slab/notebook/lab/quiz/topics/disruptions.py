@@ -27,14 +27,14 @@ def of_budget(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     yield Experiment(
         "Disruption budgets",
         [key, workloads[0]],
-        ["These Pods all run on one node. You drain it, which asks to evict all of them at once."],
+        ["You request the eviction of all these Pods at once, as a drain of their node would."],
         "How many evictions are allowed before any new Pod is ready?",
         "Before any new Pod is ready, the number of allowed evictions is {value}.",
         partial(_evictions, key, workloads[0], names[0]),
         most=count,
         replicas=replicas,
         changes=[Change(key, path, value) for value in (1, 2, 3, "30%", "50%", "60%", "70%")],
-        causes=[Cause("Apart from the number of replicas, which line makes the drain wait?", opened)],
+        causes=[Cause("Apart from the number of replicas, which line makes a drain wait?", opened)],
     )
 
 

@@ -32,10 +32,10 @@ def of_probes(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         changes = [Change(key, period, value) for value in (3, 4, 7, 15, 20, 25)]
         changes += [Change(key, threshold, value) for value in (2, 4, 5, 6, 8)]
         if kind == "readiness":
-            failing = "Just after it has succeeded, the readiness probe of one Pod begins to fail, without a timeout."
+            failing = "Just after a success, only the readiness probe of one Pod begins to fail, each time immediately."
             question = "After how many seconds is the Pod no longer ready?"
         else:
-            failing = "Just after it has succeeded, the liveness probe of one Pod begins to fail, without a timeout."
+            failing = "Just after a success, only the liveness probe of one Pod begins to fail, each time immediately."
             question = "After how many seconds does the kubelet begin to stop the container?"
         doubled = Change(key, period, 2 * probe.get("periodSeconds", 10))
         yield Experiment(

@@ -103,7 +103,7 @@ def _endpoints(key: Key, workloads: list[Key], trial: Trial, loose: tuple[str, .
     reasons = [f"The Service selects every ready Pod with `{pairs(trial.get(key).spec.selector)}`, whoever owns it."]
     explained = sum(name in names for name in loose)
     if loose:
-        reasons.append(f"The number of those that no longer have an owner is {explained}.")
+        reasons.append(f"The number of the relabelled Pods that it still selects is {explained}.")
     for one in workloads:
         pods = trial.pods(one)
         count = sum(pod.metadata.name in names for pod in pods)

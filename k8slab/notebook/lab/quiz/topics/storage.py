@@ -111,7 +111,7 @@ def _file_case(container: str, file: str) -> Case:
         mount = mount_at(next(one for one in pod.spec.containers if one.name == container), file)
         volume = next((one for one in pod.spec.volumes or () if mount and one.name == mount.name), None)
         if volume is None:
-            expected, reason = False, "It is lost: it was on no volume, but in the container's own file system."
+            expected, reason = False, "It is lost: it was on none of the Pod's volumes."
         elif volume.persistentVolumeClaim:
             expected, reason = True, "It is kept: it is on a PersistentVolume."
         elif volume.emptyDir is not None and is_kept:
