@@ -19,7 +19,8 @@ from k8slab.notebook.lab.quiz.work import SCALABLE, Work
 from k8slab.programs.runtime.program import Program
 
 _REQUEST = "spec.template.spec.containers[0].resources.requests.cpu"
-_TARGETS = ("spec.metrics[0].resource.target.averageUtilization", "spec.targetCPUUtilizationPercentage")
+_VALUE = "spec.metrics[0].resource.target.averageValue"
+_TARGETS = ("spec.metrics[0].resource.target.averageUtilization", "spec.targetCPUUtilizationPercentage", _VALUE)
 _IMAGE = "registry.example.com/steady:1"
 #: The autoscaler ignores the CPU of a Pod for up to five minutes after its start.
 _WARM_UP = 360
@@ -35,12 +36,17 @@ def of_autoscaler(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     request = quantity.milli(field(work[workload], _REQUEST, 0))
     least, most = field(manifest, "spec.minReplicas", 1), field(manifest, "spec.maxReplicas", 1)
     is_cpu = field(manifest, "spec.metrics[0].resource.name", "cpu") == "cpu"
-    if not request or not is_cpu or len(work.pod_spec(workload)["containers"]) != 1 or not least < most or least > 6:
+    if not request and path != _VALUE:
+        return
+    if not is_cpu or len(work.pod_spec(workload)["containers"]) != 1 or not least < most or least > 6:
         return
     count = rng.randint(least, min(most - 1, 6))
-    used = round(request * target / 100 * rng.choice((1.3, 1.4, 1.6, 1.8, 1.9)) / 10) * 10
+    aim = quantity.milli(target) if path == _VALUE else request * target / 100
+    used = round(aim * rng.choice((1.3, 1.4, 1.6, 1.8, 1.9)) / 10) * 10
     changes = [Change(key, at(path), value) for value in (30, 40, 50, 60, 70, 80)]
     changes += [Change(workload, at(_REQUEST), f"{request * factor // 4}m") for factor in (3, 5)]
+    if path == _VALUE:
+        changes = [Change(key, at(path), f"{int(aim) * factor // 4}m") for factor in (3, 5)]
     changes.append(Change(key, at("spec.maxReplicas"), count + 1))
     question = "The autoscaler divides the use of CPU by a value, to get a percentage. Which line has that value?"
     yield Experiment(
@@ -54,7 +60,7 @@ def of_autoscaler(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         prepare=partial(_use_cpu, workload, used),
         held=[key],
         changes=changes,
-        causes=[Cause(question, Change(workload, at(_REQUEST), f"{request * 5 // 4}m"))],
+        causes=[] if path == _VALUE else [Cause(question, Change(workload, at(_REQUEST), f"{request * 5 // 4}m"))],
     )
 
 
@@ -71,7 +77,7 @@ def _use_cpu(workload: Key, used: int, trial: Trial) -> None:
 def _first_step(key: Key, workload: Key, path: str, used: int, trial: Trial) -> Result:
     trial.advance(_WARM_UP)
     before, revision, trial.since = trial.get(workload), trial.lab.history.revision, trial.lab.now
-    count, request = before.spec.replicas, quantity.milli(field(before, _REQUEST))
+    count, request = before.spec.replicas, quantity.milli(field(before, _REQUEST, 0))
     trial.apply(key)
     trial.advance(20)
     versions = (
@@ -81,16 +87,17 @@ def _first_step(key: Key, workload: Key, path: str, used: int, trial: Trial) -> 
     )
     scaled = next((one.spec.replicas for one in versions if one.spec.replicas != count), count)
     target, most = field(trial.manifests[key], path), field(trial.manifests[key], "spec.maxReplicas")
-    percent = used * 100 // request
-    wanted = math.ceil(count * percent / target)
+    if path == _VALUE:
+        share, target = used, quantity.milli(target)
+        exact, reason = float(used), f"The target is an average of `{target}m` for each Pod, whatever the Pods request."
+    else:
+        share, exact = used * 100 // request, used * 100 / request
+        reason = f"`{used}m` is {share}% of the request of `{request}m`, and the target is {target}%."
+    wanted = math.ceil(count * share / target)
     # A learner who does not round the percentage down, as Kubernetes does, must get the same number.
-    is_clear = wanted == math.ceil(count * used * 100 / request / target)
-    if scaled <= count or scaled != min(wanted, most) or not is_clear:
+    if scaled <= count or scaled != min(wanted, most) or wanted != math.ceil(count * exact / target):
         raise Unfair("something other than the formula has decided")
-    reasons = [
-        f"`{used}m` is {percent}% of the request of `{request}m`, and the target is {target}%.",
-        f"{count} × {percent} / {target} is rounded up to {wanted}.",
-    ]
+    reasons = [reason, f"{count} × {share} / {target} is rounded up to {wanted}."]
     if wanted > most:
         reasons.append(f"`maxReplicas` limits that to {most}.")
     return Result(scaled, tuple(reasons))

@@ -68,12 +68,15 @@ def _labels(selector: Manifest | None) -> dict[str, str]:
 def of_policy(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     """Try connections that a policy's rules name, and connections that differ from those in one part."""
     shown = work.all(("NetworkPolicy",), key.namespace)
+    # The number of each named port, which the question states.
+    named: dict[str, int] = {}
     for one in shown:
         for way, peers in (("ingress", "from"), ("egress", "to")):
-            ports = matches(work[one], f"spec.{way}[].ports[].port")
-            blocks = matches(work[one], f"spec.{way}[].{peers}[].ipBlock")
+            for _path, name in matches(work[one], f"spec.{way}[].ports[].port"):
+                if isinstance(name, str):
+                    named.setdefault(name, 8080 + 1010 * len(named))
             # Whether an `ipBlock` matches Pods depends on the network plugin.
-            if any(isinstance(port, str) for _path, port in ports) or any(_has_pods(block) for _path, block in blocks):
+            if any(_has_pods(block) for _path, block in matches(work[one], f"spec.{way}[].{peers}[].ipBlock")):
                 return
     own = _End(key.namespace, _labels(field(work[key], "spec.podSelector")) or {"app": "web"})
     stranger = _End(key.namespace, _OTHER)
@@ -88,6 +91,7 @@ def of_policy(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
         for path, rule in matches(work[key], f"spec.{way}[]"):
             index = rng.randrange(len(rule.get("ports") or [0]))
             port, protocol = field(rule, f"ports[{index}].port", 80), field(rule, f"ports[{index}].protocol", "TCP")
+            port = named.get(port, port)
 
             def connection(other: _End, number: int = port, way: str = way, protocol: str = protocol) -> _Connection:
                 ends = (other, own) if way == "ingress" else (own, other)
@@ -126,8 +130,9 @@ def of_policy(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
             for name, labels in namespaces.items()
             if labels and name in used
         ]
+        facts += [f"In every Pod, the TCP port {number} has the name `{name}`." for name, number in named.items()]
         legend = "The network plugin enforces NetworkPolicies. Below, a Pod is written as its namespace and its labels."
-        run = partial(_allowed, connections, namespaces)
+        run = partial(_allowed, connections, namespaces, named)
         return Experiment(IDEA, shown, [legend, *facts, *numbered(cases), *ending], question, "", run, **more)
 
     by_sentence = {_case(one).sentence: one for one in (*likely, *unlikely)}
@@ -170,7 +175,7 @@ def _case(connection: _Connection) -> Case:
     source, destination, port, protocol = connection
 
     def test(trial: Trial) -> tuple[bool, str]:
-        ends = [_party(source, "source", 1), _party(destination, "destination", 2)]
+        ends = [_party(source, 1, trial.subject), _party(destination, 2, trial.subject)]
         leaving, arriving = (
             verdict(trial.lab.cluster.cni.view, ends[0], ends[1], port, protocol, way) for way in (EGRESS, INGRESS)
         )
@@ -185,13 +190,22 @@ def _case(connection: _Connection) -> Case:
     return Case(f"`{source}` → `{destination}`, {protocol} {port}", test)
 
 
-def _party(end: _End, name: str, number: int) -> Party:
+def _pod(name: str, end: _End, named: dict[str, int]) -> Manifest:
+    pod = tool_pod(name, end.namespace, end.labels)
+    pod["spec"]["containers"][0]["ports"] = [{"name": one, "containerPort": port} for one, port in named.items()]
+    return pod
+
+
+def _party(end: _End, number: int, named: dict[str, int]) -> Party:
     if end.address:
         return Party(end.address)
-    return Party(f"10.244.{number}.200", codec.from_dict(tool_pod(name, end.namespace, end.labels)))
+    return Party(f"10.244.{number}.200", codec.from_dict(_pod(f"pod-{number}", end, named)))
 
 
-def _allowed(connections: list[_Connection], namespaces: dict[str, dict[str, str]], trial: Trial) -> Result:
+def _allowed(
+    connections: list[_Connection], namespaces: dict[str, dict[str, str]], named: dict[str, int], trial: Trial
+) -> Result:
+    trial.subject = named
     for name, labels in {_ELSEWHERE: {}, **namespaces}.items():
         trial.add_namespace(name, labels)
     trial.advance(2)
@@ -199,15 +213,15 @@ def _allowed(connections: list[_Connection], namespaces: dict[str, dict[str, str
     shown = [
         one for one in connections if one.protocol == "TCP" and not one.source.address and not _case(one).test(trial)[0]
     ]
-    return result._replace(scene=partial(_blocked, shown[0])) if shown else result
+    return result._replace(scene=partial(_blocked, shown[0], named)) if shown else result
 
 
-def _blocked(connection: _Connection, lab: Lab) -> Any:
+def _blocked(connection: _Connection, named: dict[str, int], lab: Lab) -> Any:
     """Start the Pods of a blocked connection, and explain it."""
     trial, (source, destination, port, _protocol) = Trial(lab, {}), connection
     trial.create(tool_pod("source", source.namespace, source.labels))
     if not destination.address:
-        server = tool_pod("destination", destination.namespace, destination.labels)
+        server = _pod("destination", destination, named)
         server["spec"]["containers"][0]["command"] = ["httpd", "-f", "-p", str(port)]
         trial.create(server)
     trial.advance(30)

@@ -19,6 +19,8 @@ from k8slab.notebook.lab.quiz.experiment import Cause, Change, Experiment, Resul
 from k8slab.notebook.lab.quiz.trial import WORKERS, Trial, tool_pod
 from k8slab.notebook.lab.quiz.work import APART, NODE_TERMS, SCALABLE, Manifest, Work
 
+#: The millicores that the system's Pods leave free on a worker, with a margin.
+_MOST_FREE = 7500
 _HOST, _CONTROL_PLANE = "kubernetes.io/hostname", "control-plane-1"
 
 
@@ -50,7 +52,7 @@ def of_placement(work: Work, key: Key, rng: Random) -> Iterator[Experiment]:
     rules = ("nodeSelector", "tolerations", NODE_TERMS, APART, "topologySpreadConstraints")
     has_rules = any(field(spec, one) for one in rules) or any(matches(spec, "containers[].ports[].hostPort"))
     has_claims = any(matches(spec, "volumes[].persistentVolumeClaim")) or field(work[key], "spec.volumeClaimTemplates")
-    if has_claims or spec.get("nodeName") or spec.get("schedulerName") or cpu > 2000:
+    if has_claims or spec.get("nodeName") or spec.get("schedulerName") or cpu > _MOST_FREE:
         return
     is_daemon = key.kind == "DaemonSet"
     if not (cpu or has_rules or is_daemon):
@@ -137,7 +139,8 @@ def _nodes(work: Work, key: Key, rng: Random, cpu: int) -> list[_Node]:
         labels |= {label: rng.choice(("a", "b")) for label in domains if label not in labels}
         taint = rng.choice([None, *taints, *taints, *([foreign] * 2 if index and (taints or not cpu) else [])])
         # The rest is too small for another Pod, and far enough from both bounds to be plain.
-        free = cpu * rng.randint(0 if index else 1, 3) + cpu * rng.randint(2, 8) // 10 if cpu else None
+        room = cpu * rng.randint(0 if index else 1, 3) + cpu * rng.randint(2, 8) // 10
+        free = min(room, _MOST_FREE) if cpu else None
         nodes.append(_Node(name, labels, taint, free))
     return sorted(nodes, key=lambda one: one.name)
 
