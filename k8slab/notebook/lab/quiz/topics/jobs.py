@@ -21,7 +21,8 @@ from k8slab.notebook.lab.quiz.work import Work
 _JOBS, _CRON_JOBS = "Jobs", "CronJobs"
 _MINUTE, _HOUR = 60, 3600
 #: A CronJob is watched for one of these numbers of minutes, and for at most this many Jobs.
-_SPANS, _MAX_JOBS = (10, 30, 60, 180, 360, 720, 1440, 2880), 12
+_SPANS: tuple[int, ...] = (10, 30, 60, 180, 360, 720, 1440, 2880)
+_MAX_JOBS = 12
 #: These fields change how a Job counts, in ways that the explanations do not cover.
 _SPECIAL = ("suspend", "podFailurePolicy", "successPolicy", "backoffLimitPerIndex", "managedBy")
 
